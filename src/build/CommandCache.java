@@ -17,7 +17,8 @@ static final List<String> COMMANDS =
         List.of("put key value", "get key", "list", "export keys", "import keys", "status");
 
 /**
- * The time limit of a process. It is many times a usual start, so only a process that hangs reaches it.
+ * The time limit of a process. It is many times a usual start, so only a process that hangs reaches
+ * it.
  */
 static final Duration TIMEOUT = Duration.ofMinutes(3);
 
@@ -79,7 +80,8 @@ Set<String> classesOfCommands() throws IOException, InterruptedException {
 }
 
 /**
- * Waits until the node's log says that it is up. A request would not do, because another program that has taken the port could answer it.
+ * Waits until the node's log says that it is up. A request would not do, because another program
+ * that has taken the port could answer it.
  */
 void awaitUp(Process node, Path log) throws IOException, InterruptedException {
     Instant end = Instant.now().plus(TIMEOUT);

@@ -12,12 +12,15 @@ static final Path JAR = Path.of("target/mini-dynamo.jar");
 static final Path PACKAGE = Path.of("target/dist/mini-dynamo");
 
 /**
- * The time that the jars get. Java accepts a class cache only if the jars have the same times as when the cache was created. jpackage gives its copies the current time, but dpkg-deb sets all later times back to this one.
+ * The time that the jars get. Java accepts a class cache only if the jars have the same times as
+ * when the cache was created. jpackage gives its copies the current time, but dpkg-deb sets all
+ * later times back to this one.
  */
 static final long FILE_TIME_SECONDS = Instant.now().getEpochSecond();
 
 /**
- * Packs the jar together with a Java runtime, with the JDK's jpackage. The profile "dist" of pom.xml runs this program.
+ * Packs the jar together with a Java runtime, with the JDK's jpackage. The profile "dist" of
+ * pom.xml runs this program.
  */
 void main(String[] arguments) throws Exception {
     delete(Path.of("target/dist")); // jpackage refuses a folder that exists
@@ -84,7 +87,8 @@ void addCommandCache() throws IOException, InterruptedException {
 }
 
 /**
- * Records the class cache of nodes with the package's own Java, so that even the user's first cluster has a cache.
+ * Records the class cache of nodes with the package's own Java, so that even the user's first
+ * cluster has a cache.
  */
 void addNodeCache() throws IOException, InterruptedException {
     Path jar = PACKAGE.resolve("lib/app/mini-dynamo.jar");

@@ -30,9 +30,7 @@ class Format {
         }
     }
 
-    /**
-     * Whether the file is formatted. With {@code write}, formats the file and returns true.
-     */
+    /** Whether the file is formatted. With {@code write}, formats the file and returns true. */
     private static boolean isFormatted(Path file, boolean write) {
         try {
             String source = Files.readString(file);

@@ -19,8 +19,8 @@ import dev.minidynamo.cli.servers.MainCommand;
  *       a program: {@link dev.minidynamo.app.node.NodeProgram} with {@code --id}, and {@link
  *       dev.minidynamo.app.cluster.ClusterProgram} without it.
  *   <li>Both are a {@link dev.minidynamo.app.setup.ServerProgram}, which starts Spring Boot. It
- *       reads the settings ({@link dev.minidynamo.app.environment.EnvironmentSteps}), and calls the program's {@code prepare}
- *       before Spring creates any bean.
+ *       reads the settings ({@link dev.minidynamo.app.environment.EnvironmentSteps}), and calls the
+ *       program's {@code prepare} before Spring creates any bean.
  *   <li>{@code ClusterProgram.prepare} decides in a {@code StartPlan} which nodes run. {@link
  *       dev.minidynamo.app.setup.NodeProcessLauncher} starts a JVM for each of them, with {@code
  *       --id} and the options of {@link dev.minidynamo.process.jvm.NodeCommandLine}. Meanwhile,

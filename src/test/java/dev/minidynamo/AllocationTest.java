@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 import java.lang.management.ManagementFactory;
 
 /**
- * Checks how many bytes the steps of a request allocate. It reads the JVM's own count, as JMH's profiler does, so the result does not depend on the speed of the machine.
+ * Checks how many bytes the steps of a request allocate. It reads the JVM's own count, as JMH's
+ * profiler does, so the result does not depend on the speed of the machine.
  */
 @Tag("slow")
 class AllocationTest {

@@ -19,8 +19,8 @@ import com.tngtech.archunit.lang.ArchRule;
 
 import dev.minidynamo.app.inuse.InUseCheck;
 import dev.minidynamo.app.setup.ServerProgram;
-import dev.minidynamo.config.NodesFile;
 import dev.minidynamo.cli.launch.Launcher;
+import dev.minidynamo.config.NodesFile;
 import dev.minidynamo.store.model.Bytes;
 
 import org.jspecify.annotations.NullMarked;
@@ -51,9 +51,7 @@ class ArchitectureTest {
 
     private static final Path SOURCES = Path.of("src/main/java");
 
-    /**
-     * Calls that would bring a clock, randomness, a thread or a wait into the core.
-     */
+    /** Calls that would bring a clock, randomness, a thread or a wait into the core. */
     private static final List<Pattern> FORBIDDEN_CALLS =
             List.of(
                     Pattern.compile("java\\.lang\\.System\\.(currentTimeMillis|nanoTime)"),
@@ -84,7 +82,8 @@ class ArchitectureTest {
     private static final String VIRTUAL =
             "ofVirtual|startVirtualThread|newVirtualThreadPerTaskExecutor";
 
-    private static final Pattern ADDS_SOURCE = Pattern.compile(".*\\.MutablePropertySources\\.add.*");
+    private static final Pattern ADDS_SOURCE =
+            Pattern.compile(".*\\.MutablePropertySources\\.add.*");
 
     private static JavaClasses product;
 
@@ -200,7 +199,8 @@ class ArchitectureTest {
     }
 
     /**
-     * Only the classes in the package {@code store} itself, which assemble a whole node, may use both the paper's parts and the extensions.
+     * Only the classes in the package {@code store} itself, which assemble a whole node, may use
+     * both the paper's parts and the extensions.
      */
     @Test
     void thePartsOfThePaperDoNotDependOnAnExtension() {
@@ -309,7 +309,9 @@ class ArchitectureTest {
         check(noClasses().should().dependOnClassesThat().areAssignableTo(Value.class));
     }
 
-    /** {@code EnvironmentSteps} can only list the order of the sources if no other code adds one. */
+    /**
+     * {@code EnvironmentSteps} can only list the order of the sources if no other code adds one.
+     */
     @Test
     void onlyTheStepsOfTheEnvironmentAndNodesJsonAddSourcesOfSettings() {
         check(

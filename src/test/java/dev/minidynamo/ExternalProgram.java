@@ -15,7 +15,9 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 
 /**
- * A program other than the JDK that some tests need. If it is missing, these tests are skipped, and {@link MissingProgramsListener} says so at the end. With {@code -DrequirePrograms}, they fail instead.
+ * A program other than the JDK that some tests need. If it is missing, these tests are skipped, and
+ * {@link MissingProgramsListener} says so at the end. With {@code -DrequirePrograms}, they fail
+ * instead.
  */
 public enum ExternalProgram {
     /** Chromium's headless shell comes first, because it needs half the processor time. */

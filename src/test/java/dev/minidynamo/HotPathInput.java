@@ -15,9 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The input with which the benchmarks and {@link AllocationTest} run the steps of a request.
- */
+/** The input with which the benchmarks and {@link AllocationTest} run the steps of a request. */
 final class HotPathInput {
 
     static final NodeId N1 = new NodeId("n1");

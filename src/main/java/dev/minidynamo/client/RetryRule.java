@@ -30,7 +30,9 @@ record RetryRule(int servers, int maxRounds, long timeoutMillis) {
     }
 
     /**
-     * @param waitMillis the pause before the next step, even if that step is to give up. After a write that got no answer, the pause lasts until that write can no longer overwrite a later one (P6)
+     * @param waitMillis the pause before the next step, even if that step is to give up. After a
+     *     write that got no answer, the pause lasts until that write can no longer overwrite a
+     *     later one (P6)
      * @param link the new estimate, which determines the size and the deadline of the next attempt
      */
     record Decision(Step step, long waitMillis, LinkEstimate link, Failures failures) {}

@@ -90,7 +90,9 @@ public record CommandLineFlags(Map<String, String> values, List<String> properti
     }
 
     /**
-     * Whether an argument is a Spring property. Any name with a dot counts as one, with two exceptions: one of our flags with a dot in place of its dash, such as {@code --data.dir}, and a misspelled common prefix, such as {@code --sever.port}.
+     * Whether an argument is a Spring property. Any name with a dot counts as one, with two
+     * exceptions: one of our flags with a dot in place of its dash, such as {@code --data.dir}, and
+     * a misspelled common prefix, such as {@code --sever.port}.
      */
     private static boolean isProperty(String argument, CommandSpec spec) {
         Matcher property = PROPERTY.matcher(argument);

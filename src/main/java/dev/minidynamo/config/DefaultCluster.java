@@ -9,9 +9,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The cluster that runs on this machine unless the user has written or edited a {@code nodes.json}. The dashboard has the
- * first port, and the nodes have the ports after it. If {@code firstPort} is null, the dashboard
- * has port 8080, and the nodes begin at 9001.
+ * The cluster that runs on this machine unless the user has written or edited a {@code nodes.json}.
+ * The dashboard has the first port, and the nodes have the ports after it. If {@code firstPort} is
+ * null, the dashboard has port 8080, and the nodes begin at 9001.
  */
 public record DefaultCluster(int size, @Nullable Integer firstPort) {
 
@@ -32,9 +32,7 @@ public record DefaultCluster(int size, @Nullable Integer firstPort) {
     /** Spring Boot's usual port. */
     private static final int DASHBOARD_PORT = 8080;
 
-    /**
-     * A node's port is this base plus the node's number, so n1 has 9001.
-     */
+    /** A node's port is this base plus the node's number, so n1 has 9001. */
     private static final int NODE_BASE_PORT = 9000;
 
     /** The usual N of the Dynamo paper (§6). */

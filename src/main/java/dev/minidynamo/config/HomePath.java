@@ -10,9 +10,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Expands paths that begin with {@code ~/}, which stands for the user's home folder. A shell does not expand the tilde in {@code --data-dir=~/dynamo}, and never sees the paths in a file of settings.
+ * Expands paths that begin with {@code ~/}, which stands for the user's home folder. A shell does
+ * not expand the tilde in {@code --data-dir=~/dynamo}, and never sees the paths in a file of
+ * settings.
  *
- * <p>Earlier releases took the tilde for the name of a folder. If the current folder contains a folder named {@code ~}, paths keep that meaning, so that a node still finds its data.
+ * <p>Earlier releases took the tilde for the name of a folder. If the current folder contains a
+ * folder named {@code ~}, paths keep that meaning, so that a node still finds its data.
  */
 public final class HomePath {
 

@@ -99,7 +99,8 @@ public record HostPort(String host, int port) {
     }
 
     /**
-     * Whether another program has the port. Throws if the address cannot be bound for any other reason.
+     * Whether another program has the port. Throws if the address cannot be bound for any other
+     * reason.
      */
     private static boolean isTaken(InetSocketAddress address) throws IOException {
         try {
@@ -114,7 +115,8 @@ public record HostPort(String host, int port) {
     }
 
     /**
-     * Whether a server already answers at an address that could be bound. Some systems let a program bind 127.0.0.1:8080 while another program listens on *:8080.
+     * Whether a server already answers at an address that could be bound. Some systems let a
+     * program bind 127.0.0.1:8080 while another program listens on *:8080.
      */
     static boolean overlapsWithAServer(InetSocketAddress address, OperatingSystem system) {
         if (!system.allowsOverlappingBinds()) {
@@ -133,7 +135,8 @@ public record HostPort(String host, int port) {
     }
 
     /**
-     * Whether an error means that the port is in use. The system describes errors in the user's language, so this method provokes that error on another port, and compares the messages.
+     * Whether an error means that the port is in use. The system describes errors in the user's
+     * language, so this method provokes that error on another port, and compares the messages.
      */
     private static boolean isPortInUse(IOException error) {
         try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {

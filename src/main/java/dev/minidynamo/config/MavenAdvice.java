@@ -14,7 +14,8 @@ public final class MavenAdvice {
     private MavenAdvice() {}
 
     /**
-     * Returns the advice. If Maven runs the program, appends the Maven command that passes the last flag in the advice.
+     * Returns the advice. If Maven runs the program, appends the Maven command that passes the last
+     * flag in the advice.
      */
     public static String addTo(String advice) {
         return Boolean.getBoolean(RUN_BY_MAVEN) ? addTo(advice, OperatingSystem.CURRENT) : advice;

@@ -33,7 +33,8 @@ final class NodesFileParser {
                     + " siblings";
 
     /**
-     * Common mistakes in JSON. Each pattern is searched in the invalid line, outside its quoted texts.
+     * Common mistakes in JSON. Each pattern is searched in the invalid line, outside its quoted
+     * texts.
      */
     private static final List<Map.Entry<Pattern, String>> COMMON_MISTAKES =
             List.of(

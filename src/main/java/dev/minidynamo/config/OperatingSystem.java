@@ -1,7 +1,9 @@
 package dev.minidynamo.config;
 
 /**
- * The differences between operating systems that the program cannot find out by trying. Code that depends on them takes the system as a parameter, so that tests can cover each system on any machine.
+ * The differences between operating systems that the program cannot find out by trying. Code that
+ * depends on them takes the system as a parameter, so that tests can cover each system on any
+ * machine.
  */
 public enum OperatingSystem {
     /** Also stands for other kinds of Unix. */

@@ -21,7 +21,9 @@ public final class SecretSanitizer implements SanitizingFunction {
             Pattern.compile("PRIVATE KEY-----|://[^/\\s:]*:[^/\\s]*@|(?i:secret|token|password)=");
 
     /**
-     * Matches a file that is given inline, such as a key store. With {@code base64:${STORE}}, the variable's own value lacks the prefix {@code base64:}. So the pattern also matches how PKCS #12, JKS, JCEKS and PEM files begin in Base64.
+     * Matches a file that is given inline, such as a key store. With {@code base64:${STORE}}, the
+     * variable's own value lacks the prefix {@code base64:}. So the pattern also matches how PKCS
+     * #12, JKS, JCEKS and PEM files begin in Base64.
      */
     private static final Pattern INLINE_FILE =
             Pattern.compile("base64:|(?:MI|/u3\\+7Q|zs7Ozg|LS0tLS1)[A-Za-z0-9+/]{50}");

@@ -28,8 +28,7 @@ import java.util.stream.Stream;
  * @param node the node of an agent, by its id in nodes.json
  * @param config the file that describes the cluster
  * @param clusterSize the number of nodes of the default cluster
- * @param firstPort the port of the default cluster's dashboard; the nodes get the ports
- *     after it
+ * @param firstPort the port of the default cluster's dashboard; the nodes get the ports after it
  * @param supervised whether a parent process (an agent, or the process of a whole cluster) started
  *     this node; the node ends when its parent process ends
  * @param startCache whether a cluster or an agent records a class cache for its nodes

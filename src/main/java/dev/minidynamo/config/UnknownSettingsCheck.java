@@ -72,7 +72,8 @@ public final class UnknownSettingsCheck {
     }
 
     /**
-     * Returns true if the name is accepted, and false if it deserves a warning. Throws if it is certainly a mistake.
+     * Returns true if the name is accepted, and false if it deserves a warning. Throws if it is
+     * certainly a mistake.
      */
     private static boolean isAccepted(
             String given, Map<String, RecordComponent> known, boolean variable) {

@@ -37,8 +37,8 @@ public final class SecurityHeadersFilter extends OncePerRequestFilter {
                     + " frame-ancestors 'none'; frame-src 'self'";
 
     /**
-     * The page that runs a conflict rule which a visitor has written in JavaScript. With
-     * {@link #SANDBOX_POLICY}, it is shown in a frame that has no origin and can fetch nothing.
+     * The page that runs a conflict rule which a visitor has written in JavaScript. With {@link
+     * #SANDBOX_POLICY}, it is shown in a frame that has no origin and can fetch nothing.
      */
     private static final String SANDBOX = "/js/simulate/sandbox.html";
 

@@ -11,7 +11,8 @@ interface RecordLayout {
     String description();
 
     /**
-     * Returns the names from which the key can be chosen: the columns of a table, or the fields of the first JSON record that are neither objects nor arrays.
+     * Returns the names from which the key can be chosen: the columns of a table, or the fields of
+     * the first JSON record that are neither objects nor arrays.
      */
     List<String> fields();
 

@@ -29,8 +29,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The number of stale reads for each of several delays between a write and a read. The reads are counted in a
- * simulated cluster, in which one client writes and another one reads, again and again.
+ * The number of stale reads for each of several delays between a write and a read. The reads are
+ * counted in a simulated cluster, in which one client writes and another one reads, again and
+ * again.
  */
 public record StaleReadOdds(List<Moment> moments) {
 

@@ -73,9 +73,7 @@ class NodesFileTest {
                                         new NodeId("n1"), "[::1]:9001", "a", "h:7001")));
     }
 
-    /**
-     * Notepad and PowerShell write the three encodings with a byte order mark (BOM).
-     */
+    /** Notepad and PowerShell write the three encodings with a byte order mark (BOM). */
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-8 BOM", "UTF-16LE BOM", "UTF-16BE BOM", "UTF-16LE"})
     void anyEncodingOfUnicodeIsRead(String saved) throws IOException {

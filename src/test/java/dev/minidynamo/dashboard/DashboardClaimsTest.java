@@ -100,9 +100,7 @@ class DashboardClaimsTest {
         for (int i = 0, faults = 1 + random.nextInt(members - 1); i < faults; i++) {
             // JOINING can only be the first fault, because a node can join only a
             // healthy cluster.
-            int kinds =
-                    Fault.values().length
-                            - (i == 0 ? 0 : 1);
+            int kinds = Fault.values().length - (i == 0 ? 0 : 1);
             inject(Fault.values()[random.nextInt(kinds)], (first + i) % members, members);
         }
 

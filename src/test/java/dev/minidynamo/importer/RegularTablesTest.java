@@ -68,7 +68,8 @@ class RegularTablesTest {
     private static final Pattern OTHER_HEADER = Pattern.compile("(?i)id\\W*[;|\t]|[;|\t]\\W*id");
 
     /**
-     * The seed of a table that is separated by semicolons, but can also be read as a valid table that is separated by commas.
+     * The seed of a table that is separated by semicolons, but can also be read as a valid table
+     * that is separated by commas.
      */
     private static final long TWO_GRIDS_SEED = 705376;
 

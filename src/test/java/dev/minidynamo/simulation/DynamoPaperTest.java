@@ -40,8 +40,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * One test for each claim in §4 of the Dynamo paper that also holds for this store. Five
- * nodes hold three copies of each key; two must answer a read, and two must store a write.
+ * One test for each claim in §4 of the Dynamo paper that also holds for this store. Five nodes hold
+ * three copies of each key; two must answer a read, and two must store a write.
  */
 @DisplayName("The Dynamo paper, §4")
 @Execution(ExecutionMode.CONCURRENT)

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Lets a visitor's function count the stored copies of a write. The coordinator also calls this rule to count the copies that may still be stored. That count always comes from the store's own rule, {@code OwnWriteQuorumRule}.
+ * Lets a visitor's function count the stored copies of a write. The coordinator also calls this
+ * rule to count the copies that may still be stored. That count always comes from the store's own
+ * rule, {@code OwnWriteQuorumRule}.
  */
 final class WriteQuorumRule {
 

@@ -39,7 +39,8 @@ import java.util.Set;
 public final class AgentProgram extends ServerProgram<AgentProgram.Startup> {
 
     /**
-     * The node, which is started before the beans are created, so that it starts in parallel with the agent.
+     * The node, which is started before the beans are created, so that it starts in parallel with
+     * the agent.
      */
     record Startup(NodeProcessLauncher launcher, ProcessSupervisor supervisor) {}
 

@@ -112,9 +112,7 @@ public final class ClusterProgram extends ServerProgram<Startup> {
         announce(prepared, cluster, notes, context);
     }
 
-    /**
-     * Lets the plan's new nodes join the ring, and returns lines that tell the user the result.
-     */
+    /** Lets the plan's new nodes join the ring, and returns lines that tell the user the result. */
     private static List<String> addNewcomers(Prepared prepared, ControlService control) {
         try {
             control.addOnceUp(prepared.plan.newcomers());

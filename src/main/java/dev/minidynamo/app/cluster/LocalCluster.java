@@ -37,13 +37,12 @@ import java.util.stream.Stream;
  */
 final class LocalCluster implements NodePlanner {
 
-    /**
-     * How long to wait for the process of a node to end after the node has left the ring.
-     */
+    /** How long to wait for the process of a node to end after the node has left the ring. */
     private static final Duration END_TIMEOUT = Duration.ofSeconds(10);
 
     /**
-     * How long to wait for a change of the ring. A change usually takes a few seconds, and after 15 seconds the nodes log what delays it.
+     * How long to wait for a change of the ring. A change usually takes a few seconds, and after 15
+     * seconds the nodes log what delays it.
      */
     private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(25);
 
@@ -87,7 +86,8 @@ final class LocalCluster implements NodePlanner {
     }
 
     /**
-     * Returns the cluster in the unedited nodes.json of the repository, or null if the working folder has no such file.
+     * Returns the cluster in the unedited nodes.json of the repository, or null if the working
+     * folder has no such file.
      */
     private @Nullable ClusterConfig shippedFile() {
         try {
@@ -144,7 +144,8 @@ final class LocalCluster implements NodePlanner {
         try {
             StartFacts facts = readFacts();
             StartPlan plan = decide(facts);
-            // A node that is not in the file keeps its address, because the other nodes would not learn a new one.
+            // A node that is not in the file keeps its address, because the other nodes would not
+            // learn a new one.
             String address =
                     isListed(id, plan) ? plan.file().member(id).address() : previous.address();
             return launchSpec(id, address, clusterFlags(id, facts, plan));
@@ -212,7 +213,9 @@ final class LocalCluster implements NodePlanner {
     }
 
     /**
-     * Returns the address for a new node. If the file lists the name, the node gets the address in the file. Otherwise it gets a port that the file does not use. Both rules are needed because a member that restarts takes the addresses from its file.
+     * Returns the address for a new node. If the file lists the name, the node gets the address in
+     * the file. Otherwise it gets a port that the file does not use. Both rules are needed because
+     * a member that restarts takes the addresses from its file.
      */
     static HostPort addressFor(NodeId name, ClusterConfig members, ClusterConfig file) {
         if (file.ids().contains(name)) {

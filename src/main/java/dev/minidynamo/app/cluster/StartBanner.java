@@ -40,9 +40,7 @@ final class StartBanner {
         return lines;
     }
 
-    /**
-     * Returns the address of a running member, for the example commands in the banner.
-     */
+    /** Returns the address of a running member, for the example commands in the banner. */
     static String firstAddress(StartPlan plan, ClusterConfig ring) {
         return addressOf(
                 ring.nodes().stream()
@@ -58,7 +56,8 @@ final class StartBanner {
     }
 
     /**
-     * Whether a member is not started because the file has dropped it or its address is unknown. Returns false for a member that runs on another machine.
+     * Whether a member is not started because the file has dropped it or its address is unknown.
+     * Returns false for a member that runs on another machine.
      */
     private static boolean isLeftOut(Member node, StartPlan plan) {
         return !isStarted(node, plan)
@@ -83,7 +82,8 @@ final class StartBanner {
     static List<String> advice(
             StartFacts facts, StartPlan plan, ClusterConfig ring, boolean hasOtherPorts) {
         int size = ring.nodes().size();
-        // If a member has a name other than n1, n2, …, or runs on another machine, a start with --nodes may be refused. So it is not suggested.
+        // If a member has a name other than n1, n2, …, or runs on another machine, a start with
+        // --nodes may be refused. So it is not suggested.
         if (!DefaultCluster.hasItsNames(ring.ids())
                 || !ring.nodes().stream().allMatch(node -> isStarted(node, plan))) {
             return List.of();
@@ -92,7 +92,8 @@ final class StartBanner {
         if (size < LARGER_SIZE) {
             lines.add("For more nodes, start again with --nodes=" + LARGER_SIZE + ".");
         }
-        // The default nodes.json has three nodes on the usual ports. It is suggested only if it describes the running cluster.
+        // The default nodes.json has three nodes on the usual ports. It is suggested only if it
+        // describes the running cluster.
         if (size == DefaultCluster.SIZE && !hasOtherPorts) {
             lines.add(
                     "To configure more, edit nodes.json."

@@ -14,13 +14,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Describes a {@link StartPlan} to the user: what the start changes, and which parts of nodes.json it cannot apply.
+ * Describes a {@link StartPlan} to the user: what the start changes, and which parts of nodes.json
+ * it cannot apply.
  */
 final class StartNotes {
 
-    /**
-     * A setting of the ring, with the name that it has in messages.
-     */
+    /** A setting of the ring, with the name that it has in messages. */
     private record Setting(String name, Function<ClusterConfig, Object> value) {}
 
     private static final List<Setting> SETTINGS =
@@ -70,7 +69,9 @@ final class StartNotes {
     }
 
     /**
-     * Returns a line about what the next start will change, or no line if it will change nothing. A node that has just joined has not read nodes.json, so changed settings in that file take effect only at the next start.
+     * Returns a line about what the next start will change, or no line if it will change nothing. A
+     * node that has just joined has not read nodes.json, so changed settings in that file take
+     * effect only at the next start.
      */
     static List<String> linesAboutNextStart(StartPlan next) {
         int size = next.file().nodes().size();
@@ -119,7 +120,9 @@ final class StartNotes {
     }
 
     /**
-     * Returns a sentence for each part of nodes.json that the cluster will not apply, with advice on how to apply it. There are no such parts if the user has given {@code --nodes}, or has no file.
+     * Returns a sentence for each part of nodes.json that the cluster will not apply, with advice
+     * on how to apply it. There are no such parts if the user has given {@code --nodes}, or has no
+     * file.
      */
     static List<String> differences(StartFacts facts, Membership saved, ClusterConfig cluster) {
         ClusterConfig file = facts.file();

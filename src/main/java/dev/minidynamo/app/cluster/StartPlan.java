@@ -102,7 +102,8 @@ record StartPlan(
         if (requested == null || requested == size || requested == saved.staying().size()) {
             return "";
         }
-        // The cluster must not grow if the larger default cluster would list a member that runs on another machine. That member would then be started here too.
+        // The cluster must not grow if the larger default cluster would list a member that runs on
+        // another machine. That member would then be started here too.
         boolean mayGrow =
                 saved.membersFromFile()
                         || (facts.isDefault()

@@ -1,7 +1,6 @@
 package dev.minidynamo.app.environment;
 
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.core.env.MapPropertySource;
 
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,6 @@ package dev.minidynamo.app.environment;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.core.env.MapPropertySource;
 
 import java.util.Map;
 import java.util.function.Predicate;

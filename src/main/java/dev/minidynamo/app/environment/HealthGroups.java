@@ -3,15 +3,11 @@ package dev.minidynamo.app.environment;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.core.env.EnumerablePropertySource;
-import org.springframework.core.env.MapPropertySource;
-import org.springframework.core.env.PropertySource;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -34,7 +30,8 @@ final class HealthGroups {
 
     /** The properties that list the components of a group. */
     private static final PropertyGroup MEMBER_LISTS =
-            PropertyGroup.matching(Pattern.compile("managementendpointhealthgroup.*(in|ex)clude.*"));
+            PropertyGroup.matching(
+                    Pattern.compile("managementendpointhealthgroup.*(in|ex)clude.*"));
 
     private HealthGroups() {}
 
@@ -49,9 +46,13 @@ final class HealthGroups {
     }
 
     /**
-     * Returns properties that add one component to a probe (liveness or readiness), if this process might have none of the components that the probe names. Spring Boot would answer 404 for such a probe.
+     * Returns properties that add one component to a probe (liveness or readiness), if this process
+     * might have none of the components that the probe names. Spring Boot would answer 404 for such
+     * a probe.
      *
-     * <p>The added component is livenessState. It is up while the process runs, so the user's components still decide the result. There is one exception: if this process is not a node, and the readiness probe names only components of nodes, readinessState is added.
+     * <p>The added component is livenessState. It is up while the process runs, so the user's
+     * components still decide the result. There is one exception: if this process is not a node,
+     * and the readiness probe names only components of nodes, readinessState is added.
      */
     static Map<String, Object> probes(ConfigurableEnvironment environment, boolean node) {
         Map<String, Object> groups = new TreeMap<>();

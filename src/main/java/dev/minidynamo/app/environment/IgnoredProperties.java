@@ -21,7 +21,9 @@ final class IgnoredProperties {
             PropertyGroup.startingWith("spring.jackson")
                     .except("spring.jackson.serialization.indent-output");
 
-    /** {@code server.ssl.enabled} is not ignored: {@code PortCheck} refuses it if it disables TLS. */
+    /**
+     * {@code server.ssl.enabled} is not ignored: {@code PortCheck} refuses it if it disables TLS.
+     */
     private static final PropertyGroup SSL =
             PropertyGroup.startingWith("server.ssl").except("server.ssl.enabled");
 

@@ -3,9 +3,6 @@ package dev.minidynamo.app.environment;
 import dev.minidynamo.config.CommandLineFlags;
 import dev.minidynamo.config.NodesFile;
 
-import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.core.env.MapPropertySource;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

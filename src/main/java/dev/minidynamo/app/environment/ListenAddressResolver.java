@@ -45,7 +45,8 @@ public final class ListenAddressResolver {
 
     /**
      * Removes SERVER_PORT and MANAGEMENT_SERVER_PORT if their value is not a port number, and
-     * returns a warning for each. Kubernetes sets {@code SERVER_PORT=tcp://…} if there is a service with the name "server".
+     * returns a warning for each. Kubernetes sets {@code SERVER_PORT=tcp://…} if there is a service
+     * with the name "server".
      */
     static List<String> ignoreForeignPorts(ConfigurableEnvironment environment) {
         List<String> warnings = new ArrayList<>();
@@ -78,7 +79,8 @@ public final class ListenAddressResolver {
 
     /**
      * Returns a warning if Spring Boot's properties have moved a node away from the address at
-     * which the other nodes call it. A variable such as SERVER_PORT is often meant for another program.
+     * which the other nodes call it. A variable such as SERVER_PORT is often meant for another
+     * program.
      */
     public static Optional<String> movedWarning(
             Settings settings, HostPort listen, ClusterConfig.Member node) {
@@ -146,11 +148,14 @@ public final class ListenAddressResolver {
             requireNoManagementServer(environment);
         } else if (management == ManagementPortType.DIFFERENT) {
             // Without an address, Spring Boot would open this port to the whole network.
-            EnvironmentSteps.addDefaults(environment, "management", Map.of("management.server.address", LOOPBACK));
+            EnvironmentSteps.addDefaults(
+                    environment, "management", Map.of("management.server.address", LOOPBACK));
         }
     }
 
-    /** Refuses the properties that need a management port. Spring Boot would print a stack trace. */
+    /**
+     * Refuses the properties that need a management port. Spring Boot would print a stack trace.
+     */
     private static void requireNoManagementServer(Environment environment) {
         String address = "management.server.address";
         String ssl = "management.server.ssl.enabled";

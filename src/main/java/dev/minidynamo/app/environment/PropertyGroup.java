@@ -48,7 +48,9 @@ public final class PropertyGroup {
 
     /** Returns the properties that the user has set, as the user has spelled them. */
     public List<String> givenIn(ConfigurableEnvironment environment) {
-        return namesIn(environment.getPropertySources().stream().filter(source -> !ProductDefaults.isSource(source)));
+        return namesIn(
+                environment.getPropertySources().stream()
+                        .filter(source -> !ProductDefaults.isSource(source)));
     }
 
     /** Returns the properties of this group that the sources have, as they are spelled there. */

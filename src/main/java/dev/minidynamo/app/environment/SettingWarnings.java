@@ -26,7 +26,8 @@ final class SettingWarnings {
 
     /** Returns a warning for a {@code ${...}} that is not replaced, and for each visible secret. */
     static List<String> ofRisks(ConfigurableEnvironment environment) {
-        return ofRisks(environment, ProcessHandle.current().info().arguments().orElse(new String[0]));
+        return ofRisks(
+                environment, ProcessHandle.current().info().arguments().orElse(new String[0]));
     }
 
     /** {@code visible} are the arguments of this process, which other users can see. */
@@ -51,7 +52,9 @@ final class SettingWarnings {
         return warnings;
     }
 
-    /** Returns a warning for each setting that has no effect, or not the effect that it suggests. */
+    /**
+     * Returns a warning for each setting that has no effect, or not the effect that it suggests.
+     */
     static List<String> ofUnused(Settings settings, ConfigurableEnvironment environment) {
         List<String> warnings = new ArrayList<>();
         HomePath.warning(

@@ -54,7 +54,9 @@ record FolderUser(
     }
 
     /**
-     * Whether the parent of a node is a supervisor, which would start the node again. On Windows, Java reports only the executable of a process, and not its flags. There, a parent counts as a supervisor if it runs the same executable as the node.
+     * Whether the parent of a node is a supervisor, which would start the node again. On Windows,
+     * Java reports only the executable of a process, and not its flags. There, a parent counts as a
+     * supervisor if it runs the same executable as the node.
      */
     static boolean supervises(ProcessHandle.Info parent, ProcessHandle.Info node) {
         return node.commandLine()
@@ -64,7 +66,8 @@ record FolderUser(
     }
 
     /**
-     * Returns the id of a process, preceded by the id of its launcher if it has one. If the default Java is too old, a launcher runs the program in a second process, and Ctrl+Z suspends both.
+     * Returns the id of a process, preceded by the id of its launcher if it has one. If the default
+     * Java is too old, a launcher runs the program in a second process, and Ctrl+Z suspends both.
      */
     private static List<Long> withLauncher(ProcessHandle process) {
         String commandLine = process.info().commandLine().orElse("");

@@ -104,7 +104,8 @@ public record NodeDataFolders(Path root) {
     }
 
     /**
-     * Whether a folder has data of this cluster. A backup has no node.json, so the cluster's name is then taken from the saved ring.
+     * Whether a folder has data of this cluster. A backup has no node.json, so the cluster's name
+     * is then taken from the saved ring.
      */
     public static boolean hasDataOf(String cluster, Path folder) {
         try {
@@ -175,9 +176,7 @@ public record NodeDataFolders(Path root) {
         return last != null && !last.contains(node);
     }
 
-    /**
-     * Whether the other members have removed the node while it was down, and it is still down.
-     */
+    /** Whether the other members have removed the node while it was down, and it is still down. */
     private boolean wasRemoved(NodeId node) throws IOException {
         Membership last = ring(of(node));
         Membership newest = last == null ? null : newestRing(last.config().cluster());

@@ -115,7 +115,8 @@ public record StartupMembership(ClusterConfig cluster, Source source, Member sel
 
     private static StartupMembership joining(
             NodeId id, Settings settings, TlsSettings tls, ConfigurableEnvironment environment) {
-        // A default cluster may run on other ports than its file says, so the addresses come from its members.
+        // A default cluster may run on other ports than its file says, so the addresses come from
+        // its members.
         boolean isDefault = NodesFile.isDefault(settings.config());
         ClusterConfig file =
                 isDefault ? null : NodesFile.readIfContains(id, settings.config(), environment);
@@ -163,7 +164,9 @@ public record StartupMembership(ClusterConfig cluster, Source source, Member sel
     }
 
     /**
-     * Returns the cluster in nodes.json, which is a default cluster, if it contains the node and {@code --join} names one of that cluster's ports on this machine. Otherwise returns null, because the user means another cluster.
+     * Returns the cluster in nodes.json, which is a default cluster, if it contains the node and
+     * {@code --join} names one of that cluster's ports on this machine. Otherwise returns null,
+     * because the user means another cluster.
      */
     private static @Nullable ClusterConfig defaultNamedBySeeds(
             NodeId id, Settings settings, ConfigurableEnvironment environment) {
@@ -180,7 +183,9 @@ public record StartupMembership(ClusterConfig cluster, Source source, Member sel
     }
 
     /**
-     * Returns {@code updated} with the node's saved address if the node is started at that address. If the members know the node under another address, a new machine has replaced this one. This node must then not mistake the new machine's address for its own.
+     * Returns {@code updated} with the node's saved address if the node is started at that address.
+     * If the members know the node under another address, a new machine has replaced this one. This
+     * node must then not mistake the new machine's address for its own.
      */
     static ClusterConfig keepingOwnAddress(
             NodeId id, Membership saved, ClusterConfig updated, @Nullable HostPort given) {

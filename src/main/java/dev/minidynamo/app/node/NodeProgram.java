@@ -107,7 +107,8 @@ public final class NodeProgram extends ServerProgram<NodeProgram.Startup> {
         } else {
             NodesFileWarnings.ofQuorums(cluster).forEach(LOG::warn);
         }
-        // A supervised node warns too, because its parent does not read the file again when only this node restarts.
+        // A supervised node warns too, because its parent does not read the file again when only
+        // this node restarts.
         NodesFileWarnings.ofSiblings(cluster).forEach(LOG::warn);
         HostPort listen =
                 ListenAddressResolver.orUsual(
@@ -191,7 +192,8 @@ public final class NodeProgram extends ServerProgram<NodeProgram.Startup> {
     }
 
     /**
-     * Finds this node's cluster and address. If the node joins and the user has chosen no address, reserves a free port for it.
+     * Finds this node's cluster and address. If the node joins and the user has chosen no address,
+     * reserves a free port for it.
      */
     private static StartupMembership findMembership(
             Settings settings, TlsSettings tls, GenericApplicationContext application) {

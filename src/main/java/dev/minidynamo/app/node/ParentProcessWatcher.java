@@ -13,7 +13,8 @@ import java.time.Duration;
 final class ParentProcessWatcher {
 
     /**
-     * The time for an orderly shutdown after the drain. If the shutdown takes longer, the node halts, and recovers at its next start as it does after a crash.
+     * The time for an orderly shutdown after the drain. If the shutdown takes longer, the node
+     * halts, and recovers at its next start as it does after a crash.
      */
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
 

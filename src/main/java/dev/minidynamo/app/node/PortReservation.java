@@ -11,7 +11,8 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 
 /**
- * Occupies a port that this process has chosen, until its web server starts. Nodes that are started at the same time therefore choose different ports.
+ * Occupies a port that this process has chosen, until its web server starts. Nodes that are started
+ * at the same time therefore choose different ports.
  */
 final class PortReservation implements SmartLifecycle {
 

@@ -81,9 +81,7 @@ final class ManagementPortConfiguration {
         return new ManagementAccessFilter(endpoints, guards);
     }
 
-    /**
-     * Returns a filter that requires of a request everything that the main port requires.
-     */
+    /** Returns a filter that requires of a request everything that the main port requires. */
     static Filter guard(
             OpenPort port, OpenPort mainPort, Settings settings, ControlAccessFilter mainGuard) {
         if (port.isWeakerThan(mainPort)) {

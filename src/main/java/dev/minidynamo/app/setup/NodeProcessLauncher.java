@@ -33,9 +33,7 @@ import java.util.stream.Stream;
 /** Starts nodes as child processes, and prints their output and state changes. */
 public final class NodeProcessLauncher {
 
-    /**
-     * The time between reports on a slow start. A usual start is shorter, and prints no report.
-     */
+    /** The time between reports on a slow start. A usual start is shorter, and prints no report. */
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(30);
 
     private static final String AGENT = "agent";
@@ -114,7 +112,8 @@ public final class NodeProcessLauncher {
     }
 
     /**
-     * Waits until all nodes are up, and then prepares the class cache for later starts. Every half minute, prints the states of all nodes. Fails if the start of a node was refused.
+     * Waits until all nodes are up, and then prepares the class cache for later starts. Every half
+     * minute, prints the states of all nodes. Fails if the start of a node was refused.
      */
     public void awaitUp() {
         ProcessSupervisor started = Objects.requireNonNull(supervisor);

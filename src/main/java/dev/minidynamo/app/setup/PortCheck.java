@@ -84,7 +84,8 @@ public final class PortCheck implements BeanPostProcessor, SmartInitializingSing
     }
 
     /**
-     * Records the server and its ports. This cannot be done later, because Spring Boot removes the connectors from the server until it opens them.
+     * Records the server and its ports. This cannot be done later, because Spring Boot removes the
+     * connectors from the server until it opens them.
      */
     void record(Server configured) {
         server = configured;
@@ -106,7 +107,8 @@ public final class PortCheck implements BeanPostProcessor, SmartInitializingSing
     }
 
     /**
-     * Whether the server checks access. The gate of a node does so itself, while the gate of a dashboard needs a filter for it.
+     * Whether the server checks access. The gate of a node does so itself, while the gate of a
+     * dashboard needs a filter for it.
      */
     private static boolean isGuarded(Server server) {
         return server.getDescendant(NodeRequestGate.class) != null

@@ -1,19 +1,11 @@
 package dev.minidynamo.app.setup;
 
-import dev.minidynamo.app.environment.HealthGroups;
-import dev.minidynamo.app.environment.HomePathProperties;
-import dev.minidynamo.app.environment.IgnoredProperties;
-import dev.minidynamo.app.environment.ImageDefaults;
-import dev.minidynamo.app.environment.ListenAddressResolver;
-import dev.minidynamo.app.environment.SettingWarnings;
 import dev.minidynamo.app.environment.EnvironmentSteps;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.config.CommandException;
 import dev.minidynamo.config.CommandLineFlags;
 import dev.minidynamo.config.Settings;
-import dev.minidynamo.config.SettingsBinder;
 import dev.minidynamo.config.TlsSettings;
-import dev.minidynamo.config.UnknownSettingsCheck;
 import dev.minidynamo.server.runtime.ServerProcess;
 
 import org.slf4j.Logger;
@@ -22,17 +14,15 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.web.server.servlet.context.ServletWebServerApplicationContext;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
-import org.springframework.core.env.ConfigurableEnvironment;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * A program that is a Spring Boot application. Before its beans are created, it reads and checks
- * the {@link Settings} with the {@link EnvironmentSteps}, and chooses its port. A node also opens its data folder, and a cluster or
- * an agent starts its nodes. An error in these steps ends the start early, with a message of one sentence.
+ * the {@link Settings} with the {@link EnvironmentSteps}, and chooses its port. A node also opens
+ * its data folder, and a cluster or an agent starts its nodes. An error in these steps ends the
+ * start early, with a message of one sentence.
  *
  * @param <S> what the program has prepared, which its configuration class gets as a bean
  */
@@ -77,7 +67,9 @@ public abstract class ServerProgram<S> {
 
     /** Prepares an application whose beans do not exist yet. */
     public final S initialize(GenericApplicationContext context) {
-        Settings settings = EnvironmentSteps.beforeBeans(context.getEnvironment(), flags, isWholeCluster(), LOG::warn);
+        Settings settings =
+                EnvironmentSteps.beforeBeans(
+                        context.getEnvironment(), flags, isWholeCluster(), LOG::warn);
         SecretLogFilter.install(settings);
         ThreadLimitLogFilter.install();
         context.getBeanFactory().registerSingleton("settings", settings);

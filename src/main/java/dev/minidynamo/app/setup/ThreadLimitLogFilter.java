@@ -13,7 +13,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 
 /**
- * Passes each logged failure to {@link ThreadLimit}. Drops the failures that the limit on threads has caused, because their stack traces would suggest a bug.
+ * Passes each logged failure to {@link ThreadLimit}. Drops the failures that the limit on threads
+ * has caused, because their stack traces would suggest a bug.
  */
 final class ThreadLimitLogFilter extends TurboFilter {
 

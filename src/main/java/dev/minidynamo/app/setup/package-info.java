@@ -1,6 +1,6 @@
 /**
- * What each server does before its beans exist: it prepares its ports and its log, and may
- * start nodes. Begin with {@code ServerProgram}.
+ * What each server does before its beans exist: it prepares its ports and its log, and may start
+ * nodes. Begin with {@code ServerProgram}.
  */
 @NullMarked
 package dev.minidynamo.app.setup;

@@ -212,7 +212,8 @@ public final class LoadRun {
     }
 
     /**
-     * Reports progress until {@code time} has passed. Returns the throughput of the second half of this time, divided by the throughput of the first half.
+     * Reports progress until {@code time} has passed. Returns the throughput of the second half of
+     * this time, divided by the throughput of the first half.
      */
     private double reportProgress(String label, Duration time) throws InterruptedException {
         long from = System.nanoTime();

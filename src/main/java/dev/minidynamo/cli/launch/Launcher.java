@@ -156,7 +156,9 @@ public final class Launcher {
     }
 
     /**
-     * Calls {@code end} when the process {@code launcher}, which has started this process, has ended. Otherwise the program would keep running after a SIGKILL of that process, which cannot pass the signal on.
+     * Calls {@code end} when the process {@code launcher}, which has started this process, has
+     * ended. Otherwise the program would keep running after a SIGKILL of that process, which cannot
+     * pass the signal on.
      */
     static void endAfter(long launcher, Runnable end) {
         Thread watcher =

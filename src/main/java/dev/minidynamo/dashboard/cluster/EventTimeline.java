@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The events of the cluster, in one chronological list: the changes between snapshots
- * ({@link NodeHistory}), the work and the problems that nodes report, and the actions of users.
+ * The events of the cluster, in one chronological list: the changes between snapshots ({@link
+ * NodeHistory}), the work and the problems that nodes report, and the actions of users.
  */
 @Component
 public final class EventTimeline {

@@ -143,8 +143,7 @@ public final class CopyPoller {
                 changed.remove(key);
                 // The traffic generator deletes its keys when it stops. Rows with these
                 // deletes would look like the effect of a fault.
-                rowSelector.remove(
-                        key);
+                rowSelector.remove(key);
             } else if (copies.isNowhere()) {
                 changed.remove(key);
             }

@@ -28,9 +28,17 @@ import java.util.function.Function;
 /**
  * The filter that protects the control of nodes from other users and web sites.
  *
- * <p>A page of another site can make a browser send requests to this server. Such a request has the other site's {@code Origin}, or, after DNS rebinding, the other site's name as its {@code Host}. So a request that changes something must have this server's own {@code Origin}; an agent also accepts it without one. A server that needs no secret accepts only known hosts. A server that needs the secret accepts any host, and a dashboard also takes the secret as a password. A request with the secret as its bearer token skips all these checks.
+ * <p>A page of another site can make a browser send requests to this server. Such a request has the
+ * other site's {@code Origin}, or, after DNS rebinding, the other site's name as its {@code Host}.
+ * So a request that changes something must have this server's own {@code Origin}; an agent also
+ * accepts it without one. A server that needs no secret accepts only known hosts. A server that
+ * needs the secret accepts any host, and a dashboard also takes the secret as a password. A request
+ * with the secret as its bearer token skips all these checks.
  *
- * <p>The checks depend on the kind of this process, not on the path. A path can be written in many ways, and a filter that interprets it differently from the server would leave gaps. The only exception are the probes, which need no secret if their path is written exactly. Requests for {@code /kv} do not reach the servlets; the proxy calls {@link #checkRequestForKeys} for them.
+ * <p>The checks depend on the kind of this process, not on the path. A path can be written in many
+ * ways, and a filter that interprets it differently from the server would leave gaps. The only
+ * exception are the probes, which need no secret if their path is written exactly. Requests for
+ * {@code /kv} do not reach the servlets; the proxy calls {@link #checkRequestForKeys} for them.
  */
 @Order(Ordered.LOWEST_PRECEDENCE - 1) // runs before filters that have no order
 public final class ControlAccessFilter extends OncePerRequestFilter {

@@ -33,8 +33,8 @@ public record FolderLag(long keys, long owned, long oldKeys, long foreign, Set<F
     public static final FolderLag NONE = notOld(0, 0);
 
     /**
-     * The writes that a stopped node has missed: of the {@code owned} keys that it owns,
-     * {@code keys} were written since it stopped.
+     * The writes that a stopped node has missed: of the {@code owned} keys that it owns, {@code
+     * keys} were written since it stopped.
      */
     public record Missed(long keys, long owned) {}
 

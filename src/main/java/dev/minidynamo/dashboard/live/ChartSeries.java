@@ -105,8 +105,7 @@ public final class ChartSeries {
             if (node.condition().stopped()) {
                 // Forget the node's last report. Otherwise its next request rate would be averaged
                 // over the whole outage.
-                previousReports.remove(
-                        id);
+                previousReports.remove(id);
             } else if (node.answering()) {
                 NodeReport previous = previousReports.put(id, now);
                 if (previous != null && isLater(now, previous)) {

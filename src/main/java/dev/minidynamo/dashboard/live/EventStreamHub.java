@@ -92,9 +92,9 @@ public final class EventStreamHub {
     }
 
     /**
-     * Tells programs that read the stream that something has changed, such as
-     * {@code scenario/handoff}. The event {@code changed} and the field {@code parts} are kept
-     * because they belong to the released API; the pages use neither.
+     * Tells programs that read the stream that something has changed, such as {@code
+     * scenario/handoff}. The event {@code changed} and the field {@code parts} are kept because
+     * they belong to the released API; the pages use neither.
      */
     public synchronized void announceChange(String subject) {
         partVersions.put(subject, ++lastVersion);

@@ -66,7 +66,8 @@ public final class ClassCacheBuilder {
     private final Consumer<String> progress;
 
     /**
-     * @param prefix is put in front of each {@code java} command line, for example to run it at a lower priority
+     * @param prefix is put in front of each {@code java} command line, for example to run it at a
+     *     lower priority
      * @param progress gets a line at the beginning of each step, and every ten seconds
      */
     ClassCacheBuilder(List<String> prefix, Content content, Consumer<String> progress) {

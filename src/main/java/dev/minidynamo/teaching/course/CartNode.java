@@ -10,7 +10,8 @@ import java.util.TreeMap;
 public interface CartNode {
 
     /**
-     * One value of a cart. The writer and the counter together identify its write among all writes of this key.
+     * One value of a cart. The writer and the counter together identify its write among all writes
+     * of this key.
      *
      * @param value the value as the client gave it
      * @param writer the node that the client asked

@@ -154,7 +154,8 @@ final class CourseCartChecker {
     /**
      * Checks that all owners of a cart have the same siblings.
      *
-     * @param when the beginning of the error message, which says how long the nodes have had to converge
+     * @param when the beginning of the error message, which says how long the nodes have had to
+     *     converge
      */
     void checkConverged(String key, String when) {
         CourseMachine first = cluster.machines.getFirst();

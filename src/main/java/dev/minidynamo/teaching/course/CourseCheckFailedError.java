@@ -3,7 +3,9 @@ package dev.minidynamo.teaching.course;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Ends a run. It is an error, so that it is not caught by a student's {@code catch (Exception e)}. */
+/**
+ * Ends a run. It is an error, so that it is not caught by a student's {@code catch (Exception e)}.
+ */
 final class CourseCheckFailedError extends AssertionError {
 
     static final String GRADER_PACKAGES = "dev.minidynamo.";

@@ -45,7 +45,8 @@ final class CourseCommand {
         }
         ScopedValue.where(NAMED, classes).run(() -> runMain(classes, options));
 
-        // This is reached only if the file has no main method, or if its main method does not call grade.
+        // This is reached only if the file has no main method, or if its main method does not call
+        // grade.
         Optional<Class<? extends CourseNode>> node = StudentClass.firstNodeIn(classes);
         if (node.isEmpty()) {
             System.err.println(file.getFileName() + " has no class that extends CourseNode.");

@@ -27,7 +27,8 @@ import java.util.stream.Stream;
 
 /**
  * The runs of a step that consist of random requests and faults. Each run first draws its own
- * number of keys, sort of values and kinds of faults, because a mistake often shows only if one kind of action is frequent and another kind is absent.
+ * number of keys, sort of values and kinds of faults, because a mistake often shows only if one
+ * kind of action is frequent and another kind is absent.
  */
 final class CourseRandomRuns {
 

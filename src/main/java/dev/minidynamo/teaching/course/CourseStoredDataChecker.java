@@ -78,7 +78,10 @@ final class CourseStoredDataChecker {
     }
 
     private boolean keeps(CourseMachine machine, CheckedCourseRequest write) {
-        // This check comes first, because "the copy is on the wrong node" helps the student more than "the copy is missing". Below, a missing copy counts as a tombstone. A student who stores no tombstones then fails in a run in which the deleted value returns, which is easier to understand.
+        // This check comes first, because "the copy is on the wrong node" helps the student more
+        // than "the copy is missing". Below, a missing copy counts as a tombstone. A student who
+        // stores no tombstones then fails in a run in which the deleted value returns, which is
+        // easier to understand.
         checkChanges(machine);
         boolean inCopies =
                 cluster.owners(write.key).contains(machine)
@@ -163,7 +166,8 @@ final class CourseStoredDataChecker {
         }
         checkReal(machine, hint.key(), copy);
         hinted.add(new Slot(machine, hint.key()));
-        // Even without a fault, a coordinator or an owner may store a write as hints until the owners have confirmed it.
+        // Even without a fault, a coordinator or an owner may store a write as hints until the
+        // owners have confirmed it.
         if (!cluster.hadFault()
                 && !cluster.owners(hint.key()).contains(machine)
                 && !cluster.history.hasCoordinated(machine, hint.key())) {
@@ -279,7 +283,8 @@ final class CourseStoredDataChecker {
     /**
      * Checks that all owners of a key have the same, newest value.
      *
-     * @param when the beginning of the error message, which says how long the nodes have had to converge
+     * @param when the beginning of the error message, which says how long the nodes have had to
+     *     converge
      */
     void checkConverged(String key, String when) {
         checkOwnersHave(key, CheckedCourseRequest::hasSucceeded, when);

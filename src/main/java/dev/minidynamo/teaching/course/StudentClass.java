@@ -20,7 +20,9 @@ record StudentClass(Class<?> type, Supplier<CourseNode> factory, String announce
     private static final ScopedValue<List<Class<?>>> CONSTRUCTED = ScopedValue.newInstance();
 
     /**
-     * Chooses the class that a main method passes to the grader, unless that class belongs to another file. If a student copies a file and renames the class, its main method often still names the original class.
+     * Chooses the class that a main method passes to the grader, unless that class belongs to
+     * another file. If a student copies a file and renames the class, its main method often still
+     * names the original class.
      *
      * @param named the classes of the file that the student wants to have graded
      */

@@ -28,7 +28,8 @@ import java.util.function.Supplier;
 final class StudentCodeInvoker {
 
     /**
-     * The time limit of one call. It counts processor time, so that a call does not exceed it just because the machine is busy or a debugger has paused the call.
+     * The time limit of one call. It counts processor time, so that a call does not exceed it just
+     * because the machine is busy or a debugger has paused the call.
      */
     private static final Duration MAX_CALL_TIME = Duration.ofSeconds(2);
 

@@ -8,7 +8,9 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Receives everything that a student's code prints. In the run that is shown to the student, it passes on the first lines. Of all other output it keeps the last lines, which are shown if a failed run cannot be repeated.
+ * Receives everything that a student's code prints. In the run that is shown to the student, it
+ * passes on the first lines. Of all other output it keeps the last lines, which are shown if a
+ * failed run cannot be repeated.
  *
  * <p>A loop that does not end goes on printing while the grader reports it, so all methods are
  * synchronized.

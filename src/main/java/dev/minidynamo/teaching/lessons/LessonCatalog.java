@@ -48,7 +48,8 @@ public final class LessonCatalog {
                         + " numbers, bent into a circle. This is the position of “lunch”.");
         script.marks(
                 1,
-                "The nodes have positions too, from hashes of their names. Each position is a virtual node. Each arc has the colour of the node at its clockwise end.");
+                "The nodes have positions too, from hashes of their names. Each position is a"
+                    + " virtual node. Each arc has the colour of the node at its clockwise end.");
         script.marks(
                 2,
                 "Go clockwise from “lunch”. The first node is {1}: it is the first owner of the"
@@ -71,7 +72,9 @@ public final class LessonCatalog {
         script.get(4);
         script.settle();
         script.step(
-                "Why a ring? A new node becomes the first owner only of the keys just before its own positions. With hash modulo the number of nodes, most keys would get a new first owner.");
+                "Why a ring? A new node becomes the first owner only of the keys just before its"
+                    + " own positions. With hash modulo the number of nodes, most keys would get a"
+                    + " new first owner.");
         List<Integer> places =
                 IntStream.rangeClosed(1, script.order.size())
                         .boxed()
@@ -114,7 +117,9 @@ public final class LessonCatalog {
         script.step("“lunch” is stored on N = {n} nodes: {owners}. Its value is soup.");
         script.put(1, "soup");
         script.step(
-                "Now a client writes fish. The network is slow, but the write succeeds as soon as the number of stored copies reaches W = {w}. This number is the write's quorum.");
+                "Now a client writes fish. The network is slow, but the write succeeds as soon as"
+                    + " the number of stored copies reaches W = {w}. This number is the write's"
+                    + " quorum.");
         // The owners get the write, and answer the later read, one after the other.
         for (int place = 2; place <= script.owns(); place++) {
             script.slow(1, place, 40L * (place - 1));
@@ -139,7 +144,9 @@ public final class LessonCatalog {
                         + " calls such a store eventually consistent.");
         script.settle();
         script.step(
-                "By default, a read can be old even with R + W > N. The main causes are an unfinished or failed write, a node that stands in for an owner, and a wrong clock.");
+                "By default, a read can be old even with R + W > N. The main causes are an"
+                    + " unfinished or failed write, a node that stands in for an owner, and a wrong"
+                    + " clock.");
         script.step(
                 "Go back to the read, and set R = 1 and W = 1: it returns the old value. And what"
                         + " does R = 3 cost?");
@@ -228,7 +235,7 @@ public final class LessonCatalog {
                             OptionalStoreFeature.HEARTBEATS,
                             "What happens without failure detection?",
                             "No node noticed the pause or the cut link. So the nodes would keep"
-                                + " sending requests that get no answer.");
+                                    + " sending requests that get no answer.");
 
     private static void failureDetection(LessonScript script) {
         script.step(

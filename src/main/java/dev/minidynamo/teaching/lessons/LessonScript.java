@@ -24,8 +24,9 @@ import java.util.stream.Stream;
  * Runs the script of a lesson and records it as steps. Each step has a text, and shows the events
  * that happen during the step.
  *
- * <p>With {@link LessonRunOverrides}, the events can differ from those that the texts describe. So the lesson is also run without the overrides. If an event of that unchanged run is missing in a step
- * of the changed run, the text of the step is replaced by a description of the difference.
+ * <p>With {@link LessonRunOverrides}, the events can differ from those that the texts describe. So
+ * the lesson is also run without the overrides. If an event of that unchanged run is missing in a
+ * step of the changed run, the text of the step is replaced by a description of the difference.
  */
 public final class LessonScript extends LessonCluster {
 

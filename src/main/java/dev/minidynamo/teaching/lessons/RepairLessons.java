@@ -32,7 +32,8 @@ final class RepairLessons {
         missWrite(script);
         script.step(
                 "A hint can be lost: it expires in a long outage, or its node runs out of room or"
-                    + " loses its disk. This lesson deletes the hint. So {3} still has soup when it can be reached again.");
+                    + " loses its disk. This lesson deletes the hint. So {3} still has soup when it"
+                    + " can be reached again.");
         script.cut(3, false);
         script.dropHints(3);
         script.run(1_500);

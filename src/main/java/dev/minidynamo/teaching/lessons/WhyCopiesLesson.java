@@ -37,7 +37,8 @@ final class WhyCopiesLesson {
         script.cut(1, true);
         script.as("Bob").put(2, "fish");
         script.step(
-                "{1} refuses, because it cannot get a second copy. Ann gets no old value, but she gets no other value either.");
+                "{1} refuses, because it cannot get a second copy. Ann gets no old value, but she"
+                    + " gets no other value either.");
         script.askVisitor(
                 "Ann asks {1}, which cannot know of Bob's write. What should {1} do if its answer"
                         + " must not be old?",
@@ -51,8 +52,8 @@ final class WhyCopiesLesson {
         script.getOneCopy(1);
         script.settle();
         script.step(
-                "While the network is split, no store can both answer at every running node and always"
-                        + " return the latest write. This is the CAP theorem.");
+                "While the network is split, no store can both answer at every running node and"
+                    + " always return the latest write. This is the CAP theorem.");
         script.step(
                 "In CAP, C means consistency (the latest write), A means availability (an answer),"
                     + " and P means partition (the split). Without a split, a store can offer both"
@@ -67,6 +68,8 @@ final class WhyCopiesLesson {
         script.as("Ann").get(1);
         script.settle();
         script.step(
-                "Amazon built Dynamo for services such as its shopping cart, which must take every write, even if a read is old. Here, each request chooses. The next lessons show how.");
+                "Amazon built Dynamo for services such as its shopping cart, which must take every"
+                    + " write, even if a read is old. Here, each request chooses. The next lessons"
+                    + " show how.");
     }
 }

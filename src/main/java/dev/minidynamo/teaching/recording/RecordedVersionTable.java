@@ -123,7 +123,9 @@ public final class RecordedVersionTable {
     }
 
     /**
-     * Returns the number that identifies a copy of a {@link HiddenKey}, which is a ballot or a proposal. An index entry contains no value, so the label of a proposal shows its value only if {@link #learn(Key, Cell)} has seen the cell.
+     * Returns the number that identifies a copy of a {@link HiddenKey}, which is a ballot or a
+     * proposal. An index entry contains no value, so the label of a proposal shows its value only
+     * if {@link #learn(Key, Cell)} has seen the cell.
      */
     int numberOfHidden(IndexEntry entry) {
         Version version = entry.version();
@@ -252,7 +254,8 @@ public final class RecordedVersionTable {
     }
 
     /**
-     * Returns the text for the value that a request of a scenario writes, such as "#12", or "s12" if the request must succeed.
+     * Returns the text for the value that a request of a scenario writes, such as "#12", or "s12"
+     * if the request must succeed.
      */
     public static String numbered(int id) {
         return id < PlanStep.Request.SERVED ? "#" + id : "s" + id % PlanStep.Request.SERVED;

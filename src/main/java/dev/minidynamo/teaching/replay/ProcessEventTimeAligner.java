@@ -115,7 +115,8 @@ final class ProcessEventTimeAligner {
 
     private long time(Event event, @Nullable Event before) {
         long since = before == null ? Long.MIN_VALUE : before.micros();
-        // A paused node does not answer either, so if the node was paused, its silence does not show when its process ended.
+        // A paused node does not answer either, so if the node was paused, its silence does not
+        // show when its process ended.
         boolean paused = before != null && before.state() == CollectedReplayNotes.State.PAUSED;
         long time =
                 switch (event.state()) {

@@ -39,7 +39,10 @@ public record Replay(String format, long startMillis, List<Scene> scenes, Record
         return last(step -> scenes.get(step).request() && beganMillis(step) <= millis);
     }
 
-    /** Returns the number of the last step that began at or before {@code millis}, or 0 if there is none. */
+    /**
+     * Returns the number of the last step that began at or before {@code millis}, or 0 if there is
+     * none.
+     */
     public int stepAt(long millis) {
         return last(step -> beganMillis(step) <= millis);
     }

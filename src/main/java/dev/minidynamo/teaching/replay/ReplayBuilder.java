@@ -176,7 +176,8 @@ public final class ReplayBuilder {
             switch (timed.note()) {
                 case Note.Holds holds -> {
                     if (seen.add(List.of(timed.node(), holds.key()))) {
-                        // The hints in a node's first note about a key may be older than the history, and are then shown from the beginning.
+                        // The hints in a node's first note about a key may be older than the
+                        // history, and are then shown from the beginning.
                         List<Note.Hint> earlier = copies.earlierHints(holds);
                         at(
                                 NodeCopyHistory.ALWAYS,

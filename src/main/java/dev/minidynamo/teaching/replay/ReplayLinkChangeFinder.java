@@ -30,7 +30,9 @@ final class ReplayLinkChangeFinder {
     record Report(long micros, NodeId node, List<Note.Fault> faults) {}
 
     /**
-     * Returns the reports in the order of their times. The faults that a process injects end when the process ends or falls silent. When a silent node answers again, the faults that it noted last apply again.
+     * Returns the reports in the order of their times. The faults that a process injects end when
+     * the process ends or falls silent. When a silent node answers again, the faults that it noted
+     * last apply again.
      *
      * @param processEvents the events of processes, with their corrected times
      */

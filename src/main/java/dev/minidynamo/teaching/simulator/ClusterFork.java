@@ -39,7 +39,9 @@ final class ClusterFork {
     }
 
     /**
-     * Starts the backups as a separate cluster, runs it up to the present time of the original cluster, and returns the folder of one node. The run is deterministic, so forks with the same backups, the same end time and the same {@code deletes} have the same history.
+     * Starts the backups as a separate cluster, runs it up to the present time of the original
+     * cluster, and returns the folder of one node. The run is deterministic, so forks with the same
+     * backups, the same end time and the same {@code deletes} have the same history.
      *
      * @param deletes whether the fork deletes a key that no client of the original cluster uses
      */

@@ -30,7 +30,9 @@ import java.util.function.Consumer;
  * Builds nodes in which some {@link OptionalStoreFeature}s are disabled, for example read repair. A
  * request to a disabled part gets a fake success or a refusal.
  *
- * @param usesHorizon false to disable the horizon, which is a node's record of the removals of tombstones. The nodes then believe that each peer has consented to every removal, and that no peer knows of a removal
+ * @param usesHorizon false to disable the horizon, which is a node's record of the removals of
+ *     tombstones. The nodes then believe that each peer has consented to every removal, and that no
+ *     peer knows of a removal
  */
 public record FeatureDisablingNodeFactory(Set<OptionalStoreFeature> disabled, boolean usesHorizon)
         implements SimNodeFactory {

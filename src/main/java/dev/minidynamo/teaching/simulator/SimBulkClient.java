@@ -103,7 +103,8 @@ public final class SimBulkClient {
         long now = cluster.loop.nowMillis();
         Attempt attempt = new Attempt(now + offsetMillis + DEADLINE_MILLIS, now + GIVE_UP_MILLIS);
         if (now + deadline.linkMillis() > cluster.plan.activeMillis()) {
-            // The batch would arrive in the last phase, in which the copies converge without writes.
+            // The batch would arrive in the last phase, in which the copies converge without
+            // writes.
             return;
         }
         cluster.after(

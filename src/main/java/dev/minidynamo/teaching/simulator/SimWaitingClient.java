@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Watches a key or a page of a list by long polling until the end of a plan, as the manual recommends: it waits
- * with the tag of its last answer, and pauses for a second after a failure.
+ * Watches a key or a page of a list by long polling until the end of a plan, as the manual
+ * recommends: it waits with the tag of its last answer, and pauses for a second after a failure.
  */
 public final class SimWaitingClient {
 
@@ -24,7 +24,9 @@ public final class SimWaitingClient {
     /** The time from an answer to the arrival of the next request. */
     private static final long ROUND_TRIP_MILLIS = 2;
 
-    /** Is notified of each request and its answer. A request to a process that ends gets no answer. */
+    /**
+     * Is notified of each request and its answer. A request to a process that ends gets no answer.
+     */
     public interface Observer {
 
         default void asked(long waitMillis) {}

@@ -3,7 +3,8 @@ package dev.minidynamo.teaching.simulator;
 import java.util.List;
 
 /**
- * The complete input of a simulation: a seed, a specification of the cluster, and a list of timed steps.
+ * The complete input of a simulation: a seed, a specification of the cluster, and a list of timed
+ * steps.
  *
  * <p>All randomness during the run comes from the seed. Requests and faults are listed as steps, so
  * that a failing plan can be shrunk by leaving out steps.

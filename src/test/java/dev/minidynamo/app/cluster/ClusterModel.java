@@ -16,7 +16,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A model of a user's folder, without processes: nodes.json, the ring that the nodes have saved, and the nodes that have a data folder. The store's own rule decides how a changed file changes the ring.
+ * A model of a user's folder, without processes: nodes.json, the ring that the nodes have saved,
+ * and the nodes that have a data folder. The store's own rule decides how a changed file changes
+ * the ring.
  *
  * @param file null if the folder has no nodes.json
  * @param ring null before the first start
@@ -72,7 +74,8 @@ record ClusterModel(ClusterConfig file, Membership ring, Set<NodeId> folders) {
     }
 
     /**
-     * Returns the state after a start, once the nodes have made their changes to the ring. A refused start changes nothing.
+     * Returns the state after a start, once the nodes have made their changes to the ring. A
+     * refused start changes nothing.
      */
     ClusterModel start(Integer nodesFlag) {
         StartPlan plan = plan(nodesFlag);

@@ -68,9 +68,7 @@ class StartHistoriesTest {
         ACTS.put(name, model -> model.withFile(edit.apply(model.file())));
     }
 
-    /**
-     * Adds an action of the dashboard, which is possible only while the cluster runs.
-     */
+    /** Adds an action of the dashboard, which is possible only while the cluster runs. */
     private static void press(String name, UnaryOperator<ClusterModel> button) {
         ACTS.put(
                 "start, and " + name,

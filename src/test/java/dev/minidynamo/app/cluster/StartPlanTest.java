@@ -18,7 +18,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Tests the messages and addresses of single starts. {@link StartHistoriesTest} tests sequences of starts.
+ * Tests the messages and addresses of single starts. {@link StartHistoriesTest} tests sequences of
+ * starts.
  */
 class StartPlanTest {
 

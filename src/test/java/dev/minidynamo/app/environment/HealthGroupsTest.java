@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import java.util.Map;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.mock.env.MockEnvironment;
+
+import java.util.Map;
 
 class HealthGroupsTest {
 
@@ -37,14 +38,19 @@ class HealthGroupsTest {
     void aProbeKeepsAComponentInEachProcess(String given, boolean dashboard, String used) {
         String name = "management.endpoint.health.group.readiness.include";
         MockEnvironment environment = new MockEnvironment().withProperty(name, given);
-        assertThat(HealthGroups.probes(environment, !dashboard).getOrDefault(name, given)).isEqualTo(used);
+        assertThat(HealthGroups.probes(environment, !dashboard).getOrDefault(name, given))
+                .isEqualTo(used);
     }
 
     @Test
     void aGroupThatIsAddedToTheJarsOwnPropertiesCountsToo() {
         MockEnvironment environment = new MockEnvironment();
-        environment.getPropertySources().addLast(new MapPropertySource("class path resource [application.properties]",
-                Map.of("management.endpoint.health.group.own.include", "quorum")));
+        environment
+                .getPropertySources()
+                .addLast(
+                        new MapPropertySource(
+                                "class path resource [application.properties]",
+                                Map.of("management.endpoint.health.group.own.include", "quorum")));
         assertThat(HealthGroups.validation(environment)).containsValue(false);
     }
 

@@ -34,7 +34,9 @@ class SettingWarningsTest {
 
     @Test
     void aSecretAmongTheOptionsOfJavaIsNamedToo() {
-        assertThat(SettingWarnings.ofRisks(environment, new String[] {"-Ddynamo.api-token=hush", "-jar"}))
+        assertThat(
+                        SettingWarnings.ofRisks(
+                                environment, new String[] {"-Ddynamo.api-token=hush", "-jar"}))
                 .singleElement()
                 .asString()
                 .startsWith("-Ddynamo.api-token is on the command line");

@@ -24,9 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Tests the reasons for which a node with {@code --join} refuses to start.
- */
+/** Tests the reasons for which a node with {@code --join} refuses to start. */
 @Tag("slow")
 class JoinTest extends CommandLineFixture {
 
@@ -88,7 +86,8 @@ class JoinTest extends CommandLineFixture {
     }
 
     /**
-     * The error about the taken port shows that the node has found its cluster, because the port is checked afterwards.
+     * The error about the taken port shows that the node has found its cluster, because the port is
+     * checked afterwards.
      */
     @Test
     void aNodeInTheFileStartsTheClusterIfNoSeedAnswers() throws IOException {
@@ -115,7 +114,8 @@ class JoinTest extends CommandLineFixture {
     }
 
     /**
-     * The first seed does not answer. The error about the taken port shows that the second seed was asked.
+     * The first seed does not answer. The error about the taken port shows that the second seed was
+     * asked.
      */
     @Test
     void oneMemberThatAnswersIsEnough() throws IOException {

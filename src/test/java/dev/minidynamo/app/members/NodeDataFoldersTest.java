@@ -20,9 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Tests what can be learned about a stopped cluster from its data folders.
- */
+/** Tests what can be learned about a stopped cluster from its data folders. */
 class NodeDataFoldersTest {
 
     private static final NodeId N3 = new NodeId("n3");

@@ -26,7 +26,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Tests the requirements on a port without opening one. {@code BootPropertiesIT} starts real servers.
+ * Tests the requirements on a port without opening one. {@code BootPropertiesIT} starts real
+ * servers.
  */
 class PortCheckTest {
 

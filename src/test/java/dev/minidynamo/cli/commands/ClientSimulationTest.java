@@ -23,7 +23,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Runs the client that the commands use, under random faults in virtual time. Checks that its report is true, that it succeeds where curl would, that it wastes neither time nor bytes, and that it does not hold back lines from a slow pipe. {@code -Dclient.first} and {@code -Dclient.seeds} choose the seeds.
+ * Runs the client that the commands use, under random faults in virtual time. Checks that its
+ * report is true, that it succeeds where curl would, that it wastes neither time nor bytes, and
+ * that it does not hold back lines from a slow pipe. {@code -Dclient.first} and {@code
+ * -Dclient.seeds} choose the seeds.
  */
 @Tag("slow")
 class ClientSimulationTest {

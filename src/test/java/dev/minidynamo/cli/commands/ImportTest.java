@@ -32,7 +32,8 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Tests how {@code import} handles invalid lines, converted or compressed files, and a cluster that refuses writes.
+ * Tests how {@code import} handles invalid lines, converted or compressed files, and a cluster that
+ * refuses writes.
  */
 @Tag("slow")
 class ImportTest extends CommandLineFixture {

@@ -192,8 +192,8 @@ class SettingSourcesTest {
                                 "--dynamo." + row.name + "[1]=" + last))) {
             if (row.value instanceof List<?>) {
                 assertThat(used(row.name, list)).as(list.getName()).isEqualTo(row.value);
-            // DYNAMO_FIRST_PORT_0 is not refused, because Kubernetes sets variables with such
-            // names.
+                // DYNAMO_FIRST_PORT_0 is not refused, because Kubernetes sets variables with such
+                // names.
             } else if (!list.containsProperty("DYNAMO_FIRST_PORT_0")) {
                 assertThatThrownBy(() -> used(row.name, list))
                         .isInstanceOf(CommandException.class)

@@ -43,18 +43,18 @@ import java.util.stream.IntStream;
  * Records the requests of clients and their answers, and checks these rules:
  *
  * <ul>
- * <li>I2: every value that is read was written to that key by a put that had begun before, and has
- * not expired. Every tombstone that is read comes from a client's delete ({@link
- * TombstoneOriginChecker}).
- * <li>I5: no primary answers a read with something older than a delete that all owners held.
- * <li>I6: {@link StrictHistoryChecker}.
- * <li>P3: a key that all owners held is not reported as never written. A node that holds neither a
- * copy nor a hint of the key is no evidence that the key is missing.
- * <li>P5: every answer says correctly whether the request was strict, with quorums that overlap.
- * <li>I9: the value of a rejected put is never read.
- * <li>I11: every request ends within its timeout, as long as its coordinator runs.
- * <li>P8: each version that a node assigns is higher than all versions of this node that were seen
- * before, even across restarts.
+ *   <li>I2: every value that is read was written to that key by a put that had begun before, and
+ *       has not expired. Every tombstone that is read comes from a client's delete ({@link
+ *       TombstoneOriginChecker}).
+ *   <li>I5: no primary answers a read with something older than a delete that all owners held.
+ *   <li>I6: {@link StrictHistoryChecker}.
+ *   <li>P3: a key that all owners held is not reported as never written. A node that holds neither
+ *       a copy nor a hint of the key is no evidence that the key is missing.
+ *   <li>P5: every answer says correctly whether the request was strict, with quorums that overlap.
+ *   <li>I9: the value of a rejected put is never read.
+ *   <li>I11: every request ends within its timeout, as long as its coordinator runs.
+ *   <li>P8: each version that a node assigns is higher than all versions of this node that were
+ *       seen before, even across restarts.
  * </ul>
  */
 public final class ClientHistoryChecker
@@ -354,7 +354,9 @@ public final class ClientHistoryChecker
     }
 
     /**
-     * Whether the answer comes from a fallback with a slow disk that is still creating its log of hints for an owner. Creating a log takes about ten syncs, so creating several logs can exceed the request's timeout.
+     * Whether the answer comes from a fallback with a slow disk that is still creating its log of
+     * hints for an owner. Creating a log takes about ten syncs, so creating several logs can exceed
+     * the request's timeout.
      */
     private boolean isCreatingHintLog(RecordedOperation operation, ReplicaAnswer answer) {
         SimNode node = cluster.nodes.get(SimClusterSpec.index(answer.node()));

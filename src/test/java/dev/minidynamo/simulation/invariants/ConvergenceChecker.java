@@ -25,7 +25,8 @@ import java.util.stream.Stream;
  *
  * <ul>
  *   <li>I1: the owners hold each acknowledged version, or a newer one.
- *   <li>I3: all owners hold the same cell, which is at least as new as {@link LostWriteChecker#owed} requires.
+ *   <li>I3: all owners hold the same cell, which is at least as new as {@link
+ *       LostWriteChecker#owed} requires.
  *   <li>I4: no hint is left.
  *   <li>I9: no cell is that of a rejected put or delete.
  *   <li>I10: nodes that do not own a key hold nothing for it.

@@ -14,11 +14,11 @@ import java.util.Map;
  * Writes with a deadline.
  *
  * <ul>
- *   <li>P2: no such write gets a version that is later than its deadline, whatever the clocks say. For a
- *       delete that was not acknowledged, {@link TombstoneOriginChecker} checks this.
- *   <li>P6: no such write wins against a write that begins after its client has given it up. If a clock has
- *       been wrong, this is demanded only if the clock of the later write's coordinator has passed
- *       the deadline by then.
+ *   <li>P2: no such write gets a version that is later than its deadline, whatever the clocks say.
+ *       For a delete that was not acknowledged, {@link TombstoneOriginChecker} checks this.
+ *   <li>P6: no such write wins against a write that begins after its client has given it up. If a
+ *       clock has been wrong, this is demanded only if the clock of the later write's coordinator
+ *       has passed the deadline by then.
  * </ul>
  */
 public final class DeadlineChecker {

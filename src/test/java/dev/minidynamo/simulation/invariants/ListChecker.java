@@ -30,10 +30,12 @@ import java.util.function.Consumer;
  * with the same r and mode has to find. A listed key must have this version or a newer one. A key
  * may be left out only if it has no floor, or if a delete or an expiry may have hidden the floor.
  *
- * <p>If N-r+1 owners hold a version, any r owners include one of them. So with R+W&gt;N, the floor is at
- * least each write that W owners have acknowledged, also a sloppy one.
+ * <p>If N-r+1 owners hold a version, any r owners include one of them. So with R+W&gt;N, the floor
+ * is at least each write that W owners have acknowledged, also a sloppy one.
  *
- * <p>P16: for a complete list, the floor follows from the acknowledgements that clients have received. A write counts if more nodes have acknowledged it than the page reports as not heard from, wherever the write is stored now.
+ * <p>P16: for a complete list, the floor follows from the acknowledgements that clients have
+ * received. A write counts if more nodes have acknowledged it than the page reports as not heard
+ * from, wherever the write is stored now.
  */
 public final class ListChecker {
 

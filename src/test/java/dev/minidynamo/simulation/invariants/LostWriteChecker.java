@@ -24,16 +24,16 @@ import java.util.TreeSet;
  * Checks that no write is lost.
  *
  * <ul>
- * <li>I1: at every moment, some node with an intact disk holds each acknowledged version or a newer
- * one, as its own copy or as a hint. For a write that was acknowledged with its own w, this holds
- * as long as fewer than w disks were destroyed.
- * <li>I3: in the end, the owners hold every version that was acknowledged or read, or a newer one.
- * A version that was read but never acknowledged is required only while an intact disk holds it. No
- * store can bring back data that was only on destroyed disks, and P1 covers only acknowledged
- * writes.
- * <li>I1: if all folders are lost, the owners hold in the end what the restored backups held.
- * <li>I4: if a hint is gone, its target has stored the write, or the loss was reported. If the
- * target was removed from the ring, the holder of the hint may have stored the write itself.
+ *   <li>I1: at every moment, some node with an intact disk holds each acknowledged version or a
+ *       newer one, as its own copy or as a hint. For a write that was acknowledged with its own w,
+ *       this holds as long as fewer than w disks were destroyed.
+ *   <li>I3: in the end, the owners hold every version that was acknowledged or read, or a newer
+ *       one. A version that was read but never acknowledged is required only while an intact disk
+ *       holds it. No store can bring back data that was only on destroyed disks, and P1 covers only
+ *       acknowledged writes.
+ *   <li>I1: if all folders are lost, the owners hold in the end what the restored backups held.
+ *   <li>I4: if a hint is gone, its target has stored the write, or the loss was reported. If the
+ *       target was removed from the ring, the holder of the hint may have stored the write itself.
  * </ul>
  *
  * <p>A node that is removed from the ring counts as a destroyed disk. A store loses nothing by

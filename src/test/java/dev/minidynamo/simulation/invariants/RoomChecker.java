@@ -15,9 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * P9: deleted and expired keys give their space back. Plans with unequal nodes end with a quiet time in which all members are up, but
- * keep their limits. After it, only live keys may fill a node: it holds no dead entry, as a copy or
- * as a hint, and a full disk has been compacted.
+ * P9: deleted and expired keys give their space back. Plans with unequal nodes end with a quiet
+ * time in which all members are up, but keep their limits. After it, only live keys may fill a
+ * node: it holds no dead entry, as a copy or as a hint, and a full disk has been compacted.
  */
 public final class RoomChecker {
 

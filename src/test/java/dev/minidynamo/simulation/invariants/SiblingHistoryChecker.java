@@ -35,15 +35,16 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Sends and records the requests for keys that keep siblings. Their writes have no total order, so these keys have their own rules.
+ * Sends and records the requests for keys that keep siblings. Their writes have no total order, so
+ * these keys have their own rules.
  *
  * <p>A client repeats a write after a 503, with the context of that answer. Some clients write a
  * value that another one has written before.
  *
  * <ul>
  *   <li>S1: no acknowledged value is gone unless a write had seen it.
- *   <li>S2: once a write has taken effect, the values that it has replaced are gone. So a client that
- *       reads before it writes makes no siblings of its own values.
+ *   <li>S2: once a write has taken effect, the values that it has replaced are gone. So a client
+ *       that reads before it writes makes no siblings of its own values.
  *   <li>S3: every value was written to this key, and was not rejected; a value that one client
  *       wrote is there once, however often it was repeated.
  *   <li>S4: no client is shown a value that has expired according to the true time.

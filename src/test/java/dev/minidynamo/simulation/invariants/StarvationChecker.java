@@ -97,7 +97,8 @@ public final class StarvationChecker {
         // rival arrives.
         int maxOvertaking = config.n() == 1 ? WRITES : MAX_OVERTAKING_WRITES;
         int writtenBefore = written;
-        // The nodes take turns only after their writes have collided. The node that wins the first collision learns of it from a loser, and may have begun its next write by then.
+        // The nodes take turns only after their writes have collided. The node that wins the first
+        // collision learns of it from a loser, and may have begun its next write by then.
         boolean mayCollide = Set.of(node).containsAll(withEndedWrite);
         Consumer<WriteOutcome> next =
                 outcome -> {

@@ -20,14 +20,17 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Tracks which version each store holds for each key, and checks these rules whenever a store changes:
+ * Tracks which version each store holds for each key, and checks these rules whenever a store
+ * changes:
  *
  * <ul>
  *   <li>I5: once all owners of a key hold a delete, no owner's store takes in anything older.
- *   <li>I7: the version that a store holds for a key never decreases, even across crashes. An entry disappears only if it is a tombstone whose grace period is over, or if the node does not own the key. No restart brings it back then.
- *   <li>P7: a dead entry is removed only after all owners have held it or a newer version. After an early removal,
- *       no owner holds or takes in an older value. On a full disk, a restart may bring the dead
- *       entry back.
+ *   <li>I7: the version that a store holds for a key never decreases, even across crashes. An entry
+ *       disappears only if it is a tombstone whose grace period is over, or if the node does not
+ *       own the key. No restart brings it back then.
+ *   <li>P7: a dead entry is removed only after all owners have held it or a newer version. After an
+ *       early removal, no owner holds or takes in an older value. On a full disk, a restart may
+ *       bring the dead entry back.
  * </ul>
  *
  * A store whose disk was destroyed is exempt from I5 and I7 from then on. With {@code

@@ -27,7 +27,7 @@ public final class StrictHistoryChecker {
      * The answer to a strict request.
      *
      * @param forgotten the versions that had been deleted or expired for so long by then that all
-     * nodes may have removed them, the newest first
+     *     nodes may have removed them, the newest first
      */
     private record Answer(RecordedOperation operation, List<Version> forgotten) {}
 
@@ -71,12 +71,14 @@ public final class StrictHistoryChecker {
         RecordedOperation operation = answer.operation;
         if (operation.rejected()
                 && monitor.versions().cell(operation.key, operation.version()) == null) {
-            // The answer to a false condition has only a version. With N=1, no message contains the cell of that version, so its write is unknown.
+            // The answer to a false condition has only a version. With N=1, no message contains the
+            // cell of that version, so its write is unknown.
             return;
         }
         List<Version> possible = new ArrayList<>(answer.forgotten);
         // A backup can bring back an old tombstone after a newer one was removed. The client gets
-        // the same 404 as if there were no tombstone, so the read is judged as if it had found nothing.
+        // the same 404 as if there were no tombstone, so the read is judged as if it had found
+        // nothing.
         boolean readOldTombstone =
                 operation.found() instanceof Cell.Tombstone
                         && possible.contains(operation.version());

@@ -17,7 +17,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * I8: the same version of a key always has the same contents, in all stores and on the wire. Other checkers therefore use this class to look up the contents of a version.
+ * I8: the same version of a key always has the same contents, in all stores and on the wire. Other
+ * checkers therefore use this class to look up the contents of a version.
  *
  * <p>The only exception is the tombstone that clears a proposal, which has the proposal's version.
  */

@@ -22,8 +22,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * P17: checks the answers to long polling, and the number of reads that it causes. The numbers are those of the manual
- * and of the Javadoc of {@code ReadBudget}.
+ * P17: checks the answers to long polling, and the number of reads that it causes. The numbers are
+ * those of the manual and of the Javadoc of {@code ReadBudget}.
  *
  * <ul>
  *   <li>A client's answer is <i>outdated</i> if one of its values has expired, or if all owners of
@@ -302,7 +302,8 @@ public final class WaitingChecker {
                     read instanceof PlanStep.Listing
                             ? cluster.spec.nodes() - cluster.spec.spares() <= cluster.spec.n()
                             : cluster.owners(node.ring(), key).contains(node);
-            // Owners repeat their reads less often. A node that has just ceased to be an owner still uses that longer interval.
+            // Owners repeat their reads less often. A node that has just ceased to be an owner
+            // still uses that longer interval.
             boolean rarely = owner || cluster.rings() > 1;
             return (rarely ? AT_AN_OWNER_MILLIS : ELSEWHERE_MILLIS)
                     + turnMillis(disturbed)

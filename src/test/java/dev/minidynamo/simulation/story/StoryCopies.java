@@ -137,7 +137,10 @@ public final class StoryCopies {
         return true;
     }
 
-    /** Waits until {@link #haveConverged}, but for at most {@code limitMillis}; returns whether the copies have converged. */
+    /**
+     * Waits until {@link #haveConverged}, but for at most {@code limitMillis}; returns whether the
+     * copies have converged.
+     */
     public boolean convergeWithin(long limitMillis) {
         long end = story.now() + limitMillis;
         do {

@@ -20,8 +20,8 @@ record OpenApiDocument(Map<String, Object> root) {
     }
 
     /**
-     * Returns the element that a {@code $ref} points to, or the element itself if it has no
-     * {@code $ref}.
+     * Returns the element that a {@code $ref} points to, or the element itself if it has no {@code
+     * $ref}.
      */
     @SuppressWarnings("unchecked")
     Map<String, Object> resolve(Object node) {

@@ -70,9 +70,7 @@ public final class HostedRun implements RunningProgram, RunningNode, ServerProce
         thread.start();
     }
 
-    /**
-     * Called by {@code HostedProgram} through reflection.
-     */
+    /** Called by {@code HostedProgram} through reflection. */
     public static RunningProgram start(
             List<String> arguments, Map<String, String> variables, Path log) throws IOException {
         return new HostedRun(arguments, variables, new FileOutputStream(log.toFile(), true));

@@ -43,7 +43,8 @@ public final class Chromium implements AutoCloseable {
             List.of("color-contrast", "link-in-text-block");
 
     /**
-     * A script that runs the accessibility checker axe. It asks only for violations, because describing the elements that pass would take longer than checking them.
+     * A script that runs the accessibility checker axe. It asks only for violations, because
+     * describing the elements that pass would take longer than checking them.
      */
     private static final String RUN_AXE =
             """

@@ -257,7 +257,8 @@ public final class RealCluster implements AutoCloseable {
     }
 
     /**
-     * Makes a node that has joined use nodes.json instead of {@code --join}, from its next start on.
+     * Makes a node that has joined use nodes.json instead of {@code --join}, from its next start
+     * on.
      */
     public void startFromNodesFile(String id) {
         launcher.forgetJoin(id);

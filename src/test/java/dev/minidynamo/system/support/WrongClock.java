@@ -31,13 +31,12 @@ public final class WrongClock {
                 "NO_FAKE_STAT",
                 "1",
                 "FAKETIME_FORCE_MONOTONIC_FIX",
-                // FAKETIME_FORCE_MONOTONIC_FIX is switched off, because it would make every wait of the process last longer.
+                // FAKETIME_FORCE_MONOTONIC_FIX is switched off, because it would make every wait of
+                // the process last longer.
                 "0");
     }
 
-    /**
-     * Returns the path of libfaketime below /usr/lib. Skips the test if the library is missing.
-     */
+    /** Returns the path of libfaketime below /usr/lib. Skips the test if the library is missing. */
     private static String library() {
         try (Stream<Path> files = Files.find(Path.of("/usr/lib"), 3, WrongClock::isLibrary)) {
             return files.map(Path::toString)

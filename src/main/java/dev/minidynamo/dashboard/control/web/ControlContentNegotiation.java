@@ -33,8 +33,8 @@ public final class ControlContentNegotiation extends HeaderContentNegotiationStr
     }
 
     /**
-     * Whether the request explicitly accepts HTML. Spring's own check would also match
-     * {@code text/*}.
+     * Whether the request explicitly accepts HTML. Spring's own check would also match {@code
+     * text/*}.
      */
     static boolean acceptsHtml(HttpServletRequest request) {
         String accept = request.getHeader(HttpHeaders.ACCEPT);

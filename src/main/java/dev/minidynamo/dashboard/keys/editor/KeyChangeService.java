@@ -11,8 +11,8 @@ import org.springframework.stereotype.Service;
 
 /**
  * Carries out Save and Delete of the editor, unless they would replace a write that the user has
- * not seen. Each method gets the result of a fresh read of the key, and throws a
- * {@link KeysException} if the form is invalid or the nodes fail.
+ * not seen. Each method gets the result of a fresh read of the key, and throws a {@link
+ * KeysException} if the form is invalid or the nodes fail.
  */
 @Service
 public class KeyChangeService {

@@ -54,7 +54,8 @@ public record TextMapping(Mark mark, LineEnds lineEnds, Json json) {
     private static final String RETURN_SYMBOL = "␍";
 
     /**
-     * Returns a value as text, with its mapping. Returns null if the value is not text, or if no mapping converts the text back to the same bytes.
+     * Returns a value as text, with its mapping. Returns null if the value is not text, or if no
+     * mapping converts the text back to the same bytes.
      */
     static @Nullable Shown show(byte[] bytes, String type) {
         String decoded = ValueTextDecoder.decode(bytes, type);

@@ -20,7 +20,8 @@ import java.util.Map;
 import java.util.concurrent.CancellationException;
 
 /**
- * Deletes a folder of the page Keys, that is, all keys with a given prefix. It uses the same code as the command line.
+ * Deletes a folder of the page Keys, that is, all keys with a given prefix. It uses the same code
+ * as the command line.
  */
 @Service
 public class FolderDeletion {

@@ -39,8 +39,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Previews and runs the import of an uploaded file. It uses the same code as the command
- * {@code import}.
+ * Previews and runs the import of an uploaded file. It uses the same code as the command {@code
+ * import}.
  */
 @Service
 public class PageImport {

@@ -57,8 +57,8 @@ public record KeyListView(
     record Table(KeyListView list, List<NodeHead> heads, boolean readOnly) {}
 
     /**
-     * Creates the view from the count that {@code counter} returns. If it throws a
-     * {@link KeysException}, the view shows the message instead.
+     * Creates the view from the count that {@code counter} returns. If it throws a {@link
+     * KeysException}, the view shows the message instead.
      */
     static KeyListView of(
             KeysAddress address, Supplier<Count> counter, Moment moment, List<Job> jobs) {

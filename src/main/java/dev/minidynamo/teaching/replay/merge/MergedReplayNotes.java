@@ -37,7 +37,8 @@ public record MergedReplayNotes(
             NodeId node, int process, long firstMicros, long lastMicros, List<Long> readMicros) {}
 
     /**
-     * Merges the notes of all processes in the order of time. Leaves out the notes about keys for which {@code isShown} is false.
+     * Merges the notes of all processes in the order of time. Leaves out the notes about keys for
+     * which {@code isShown} is false.
      */
     public static MergedReplayNotes of(CollectedReplayNotes collected, Predicate<Key> isShown) {
         List<CollectedReplayNotes.Notes> processes = collected.processes();

@@ -19,7 +19,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Keeps the notes of all nodes for some minutes, because a killed process loses the notes in its own buffer. Thread-safe.
+ * Keeps the notes of all nodes for some minutes, because a killed process loses the notes in its
+ * own buffer. Thread-safe.
  */
 public final class ReplayNoteArchive {
 

@@ -64,7 +64,8 @@ public final class BulkPlanGenerator {
     }
 
     private void addTo(List<PlanStep> steps, Set<FaultKind> faultKinds) {
-        // If the base plan has requests that must succeed, it also depends on the values of the keys, so no writes may be added.
+        // If the base plan has requests that must succeed, it also depends on the values of the
+        // keys, so no writes may be added.
         boolean mayWrite =
                 steps.stream()
                         .noneMatch(step ->
@@ -112,7 +113,9 @@ public final class BulkPlanGenerator {
 
     /**
      * Adds writes that wait on a slow link or at a paused node, and their repetition at another
-     * node. Some writes arrive just before their deadline, and their node is paused before it has assigned their versions. Soon after the client has given up, another client writes one of the keys.
+     * node. Some writes arrive just before their deadline, and their node is paused before it has
+     * assigned their versions. Soon after the client has given up, another client writes one of the
+     * keys.
      */
     private void addAbandonedWrites(List<PlanStep> steps, long atMillis, boolean mayPause) {
         int node = writer(random.nextInt(spec.nodes()));

@@ -10,7 +10,8 @@ import java.util.Set;
 
 /**
  * Generates plans in which dead entries are removed early. The faults and requests are those of a
- * plan of another kind. So hints, absent nodes and backups can be older than a removed tombstone, although they are younger than the grace period.
+ * plan of another kind. So hints, absent nodes and backups can be older than a removed tombstone,
+ * although they are younger than the grace period.
  */
 public final class EarlyRemovalPlanGenerator {
 

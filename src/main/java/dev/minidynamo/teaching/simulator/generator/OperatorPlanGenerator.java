@@ -142,7 +142,8 @@ public final class OperatorPlanGenerator {
     /** Generates a plan that has only faults of the given kinds. */
     static SimulationPlan of(long seed, Set<FaultKind> faultKinds) {
         OperatorPlanGenerator generator = new OperatorPlanGenerator(seed, faultKinds);
-        // The seeds come in blocks with one seed for each action. Every third block uses habits instead of actions.
+        // The seeds come in blocks with one seed for each action. Every third block uses habits
+        // instead of actions.
         boolean habit = (seed - FIRST_SEED) / Action.values().length % 3 == 2;
         SimClusterSpec spec =
                 habit

@@ -26,8 +26,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Generates a plan from a seed: a theme and a cluster, a random subset of all faults at random rates
- * (Groce et al., "Swarm testing", ISSTA 2012), and the requests of the clients.
+ * Generates a plan from a seed: a theme and a cluster, a random subset of all faults at random
+ * rates (Groce et al., "Swarm testing", ISSTA 2012), and the requests of the clients.
  *
  * <p>At most W−1 disks are destroyed, so that all promises in {@code docs/promises.md} hold in
  * every plan. Disks with read errors count as destroyed, because the store replaces unreadable
@@ -87,7 +87,8 @@ public final class PlanGenerator {
 
     private final long seed;
     private final SimRandom random;
-    // A separate generator for delays, so that drawing them does not change the numbers from "random".
+    // A separate generator for delays, so that drawing them does not change the numbers from
+    // "random".
     private final SimRandom late;
     private final List<PlanStep> steps = new ArrayList<>();
     private int destructionsLeft;

@@ -131,7 +131,8 @@ public final class SmallLimitsPlanGenerator {
         for (int key = KEYS; key < spec.keys(); key++) { // keys that only these two have
             request(spec, down - 200 - random.nextInt(1_000), Verb.PUT, one, key);
         }
-        // The two absent nodes miss these writes. Another owner keeps the hints, which expire before the two nodes return. So these nodes have to copy the keys.
+        // The two absent nodes miss these writes. Another owner keeps the hints, which expire
+        // before the two nodes return. So these nodes have to copy the keys.
         for (int key = 0; key < KEYS; key++) {
             int owner =
                     spec.byOwnership(key).stream()

@@ -16,7 +16,9 @@ import java.util.Set;
 
 /**
  * Generates plans whose clients wait for keys and lists (P17), most of them at one node. Values are
- * written, deleted and expire meanwhile. In half of the plans, some keys that sort after the watched pages are written all the time, so that the waiting lists are woken although their pages have not changed.
+ * written, deleted and expire meanwhile. In half of the plans, some keys that sort after the
+ * watched pages are written all the time, so that the waiting lists are woken although their pages
+ * have not changed.
  */
 public final class WaitingPlanGenerator {
 
@@ -107,7 +109,8 @@ public final class WaitingPlanGenerator {
                     key,
                     lease ? 3_000 + random.nextInt(4_000) : 0);
         }
-        // Busy plans change the watched pages seldom. Each change, like the end of a wait, interrupts the series of needless wake-ups that these plans test.
+        // Busy plans change the watched pages seldom. Each change, like the end of a wait,
+        // interrupts the series of needless wake-ups that these plans test.
         for (int i = busy ? random.nextInt(3) : 2 + random.nextInt(8); i > 0; i--) {
             int key = random.nextInt(KEYS_OF_A_ROLE);
             switch (random.nextInt(3)) {
@@ -131,7 +134,8 @@ public final class WaitingPlanGenerator {
                     new PlanStep.Request(
                             arrival(), ++requests, Verb.GET, node(), key, strict, 0, 0, 0, 0));
         }
-        // A list that reads each key costs twenty times as much, so only some plans have such lists.
+        // A list that reads each key costs twenty times as much, so only some plans have such
+        // lists.
         boolean readsKeys = random.nextInt(busy ? 6 : 2) == 0;
         for (int i = (busy ? 9 : 0) + random.nextInt(8); i > 0; i--) {
             follow(listing(crowdedNode, "", FULL_PAGE + i, readsKeys));

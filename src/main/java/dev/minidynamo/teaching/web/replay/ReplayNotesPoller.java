@@ -76,7 +76,8 @@ public final class ReplayNotesPoller {
     /**
      * Creates the poller and starts polling.
      *
-     * @param timer runs the polling. It is used instead of {@code @Scheduled}, which would put the name of this class into a metric
+     * @param timer runs the polling. It is used instead of {@code @Scheduled}, which would put the
+     *     name of this class into a metric
      */
     ReplayNotesPoller(ProcessSupervisor supervisor, NodeClient http, TaskScheduler timer) {
         this.supervisor = supervisor;

@@ -43,8 +43,8 @@ class CartsStayWritableTest {
 
     /**
      * One client keeps reading and replacing a cart. Between two of its writes, the coordinator
-     * assigns versions for so many other carts that it forgets this cart. So each write begins a new
-     * chain of dots, which adds an entry to the version vector.
+     * assigns versions for so many other carts that it forgets this cart. So each write begins a
+     * new chain of dots, which adds an entry to the version vector.
      */
     @Test
     @Tag("slow")
@@ -75,7 +75,8 @@ class CartsStayWritableTest {
             longestVector = Math.max(longestVector, held.seen().size());
         }
 
-        // The vector has an entry for each write of one grace period, and of the seconds until the next pruning.
+        // The vector has an entry for each write of one grace period, and of the seconds until the
+        // next pruning.
         assertThat(longestVector).isBetween(200, (int) (GRACE + 4_000) / PERIOD_MILLIS);
     }
 

@@ -33,7 +33,8 @@ import java.util.TreeMap;
 
 /**
  * P14, without any failure and with the options of production. Many clients write one and the same
- * value to a cart, as a load generator does. The coordinator must keep reusing one chain of dots for each client, because each new chain adds an entry to the version vector.
+ * value to a cart, as a load generator does. The coordinator must keep reusing one chain of dots
+ * for each client, because each new chain adds an entry to the version vector.
  */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")

@@ -18,7 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * P8. The versions of a node whose clock is behind follow the majority's time, and so does the upper bound for versions that the node keeps in its clock file.
+ * P8. The versions of a node whose clock is behind follow the majority's time, and so does the
+ * upper bound for versions that the node keeps in its clock file.
  */
 @Execution(ExecutionMode.CONCURRENT)
 class AClockThatIsBehindDelaysNoWriteTest {

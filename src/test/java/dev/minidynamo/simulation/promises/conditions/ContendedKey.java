@@ -179,13 +179,19 @@ final class ContendedKey {
             continueUntil(step);
         }
 
-        /** Begins a write, and stops it when the owners have the ballot, but the writer has not read the proposal. */
+        /**
+         * Begins a write, and stops it when the owners have the ballot, but the writer has not read
+         * the proposal.
+         */
         void storeBallot(WriteCondition condition) {
             beginAndStopBefore(STORES_BALLOT, condition);
             continueUntil(READS_PROPOSAL);
         }
 
-        /** Begins a write, and stops it when the owners have the proposal, but the writer has not checked its ballot. */
+        /**
+         * Begins a write, and stops it when the owners have the proposal, but the writer has not
+         * checked its ballot.
+         */
         void propose(WriteCondition condition) {
             beginAndStopBefore(PROPOSES, condition);
             continueUntil(READS_BALLOT);

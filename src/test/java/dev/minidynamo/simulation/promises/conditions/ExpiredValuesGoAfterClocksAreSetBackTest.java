@@ -24,7 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The clocks were a year ahead for a moment, and are right again. A value that is written later
- * without a condition expires and is removed as usual. The same must hold for a value that is written with a condition.
+ * without a condition expires and is removed as usual. The same must hold for a value that is
+ * written with a condition.
  */
 @DisplayName("P9, P18: expired values give their space back after the clocks were set back")
 class ExpiredValuesGoAfterClocksAreSetBackTest {

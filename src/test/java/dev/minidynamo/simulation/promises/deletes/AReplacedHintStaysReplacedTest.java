@@ -74,7 +74,8 @@ class AReplacedHintStaysReplacedTest {
         story.decideFates(
                 // Losing the hints imitates a target that is full, or a long queue of hints.
                 (_, request) ->
-                request instanceof Request.Write write && write.cause() == Request.Cause.HINT
+                        request instanceof Request.Write write
+                                        && write.cause() == Request.Cause.HINT
                                 ? RequestFate.LOST
                                 : RequestFate.SENT);
         story.waitUntil(() -> story.isUp(fallback), minutes(7));

@@ -53,7 +53,8 @@ class NewNodesBringTheirWritesTest {
         story.killFor(N1, seconds(8));
         restartWith(3, new PlanStep.Copies(16, 3, 2, 2));
         story.waitFor(seconds(5));
-        // The invariants expect no more copies than the cluster's original N, so this request bypasses them.
+        // The invariants expect no more copies than the cluster's original N, so this request
+        // bypasses them.
         PendingAnswer<WriteOutcome> write = new PendingAnswer<>();
         story.runAt(N3, node -> node.coordinator().put(ORDER, text("paid"), w(2), write));
         assertThat(story.waitForAnswer(write, seconds(2))).isWritten();

@@ -124,7 +124,9 @@ class AnEarlierWriteDoesNotWinTest {
     }
 
     /**
-     * The earlier write reaches n1 just before its deadline, so it gets the highest version that it can get. n1 is cut off, so n2 does not see it. The later write through n2 must still win, although n2's clock is behind.
+     * The earlier write reaches n1 just before its deadline, so it gets the highest version that it
+     * can get. n1 is cut off, so n2 does not see it. The later write through n2 must still win,
+     * although n2's clock is behind.
      */
     @ParameterizedTest
     @ValueSource(longs = {500, 600})
