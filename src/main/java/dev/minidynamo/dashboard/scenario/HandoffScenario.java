@@ -190,8 +190,10 @@ final class HandoffScenario implements Scenario.Script {
         List<String> fallbacks = roles.fallbacks();
         String standIns =
                 (fallbacks.size() == 1
-                                ? "%s stands in for %s as a fallback, and keeps a hint for it."
-                                : "%s stand in for %s as fallbacks, and keep hints for them.")
+                                ? "%s stands in for %s as a fallback, and keeps the writes for it"
+                                      + " as hints."
+                                : "%s stand in for %s as fallbacks, and keep the writes for them as"
+                                      + " hints.")
                         .formatted(
                                 list(fallbacks),
                                 list(roles.victims().subList(0, fallbacks.size())));

@@ -118,8 +118,8 @@ public final class LessonCatalog {
         script.put(1, "soup");
         script.step(
                 "Now a client writes fish. The network is slow, but the write succeeds as soon as"
-                    + " the number of stored copies reaches W = {w}. This number is the write's"
-                    + " quorum.");
+                        + " the number of stored copies reaches W = {w}. This number is the write's"
+                        + " quorum.");
         // The owners get the write, and answer the later read, one after the other.
         for (int place = 2; place <= script.owns(); place++) {
             script.slow(1, place, 40L * (place - 1));

@@ -132,10 +132,10 @@ final class RepairLessons {
         script.trees(
                 "This run has compared "
                         + script.hashesCompared()
-                        + " hashes for only "
+                        + " hashes for the lesson's "
                         + script.keyCount()
                         + " keys, which saves nothing. With a million keys and one difference, it"
-                        + " is still "
+                        + " takes only "
                         + (1
                                 + IntStream.range(0, MerkleTree.LEAF_LEVEL)
                                         .map(RepairLessons::children)

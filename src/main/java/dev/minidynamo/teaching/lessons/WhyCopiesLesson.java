@@ -38,7 +38,7 @@ final class WhyCopiesLesson {
         script.as("Bob").put(2, "fish");
         script.step(
                 "{1} refuses, because it cannot get a second copy. Ann gets no old value, but she"
-                    + " gets no other value either.");
+                        + " gets no other value either.");
         script.askVisitor(
                 "Ann asks {1}, which cannot know of Bob's write. What should {1} do if its answer"
                         + " must not be old?",
@@ -53,7 +53,7 @@ final class WhyCopiesLesson {
         script.settle();
         script.step(
                 "While the network is split, no store can both answer at every running node and"
-                    + " always return the latest write. This is the CAP theorem.");
+                        + " always return the latest write. This is the CAP theorem.");
         script.step(
                 "In CAP, C means consistency (the latest write), A means availability (an answer),"
                     + " and P means partition (the split). Without a split, a store can offer both"

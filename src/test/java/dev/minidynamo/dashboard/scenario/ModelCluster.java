@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -91,6 +92,12 @@ final class ModelCluster implements ScenarioCluster {
 
     /** After its restart, this node stays down until the settings are sent to the other nodes. */
     String slowStarter = "";
+
+    /** For this many reports, the nodes notice only the first of several deaths. */
+    int reportsBeforeAllDeathsAreNoticed;
+
+    /** Whether a client has written while a death was still unnoticed. */
+    boolean hasWrittenTooEarly;
 
     private final Set<String> starting = new HashSet<>();
 
@@ -416,6 +423,7 @@ final class ModelCluster implements ScenarioCluster {
 
     private synchronized Write store(
             String through, String key, @Nullable String value, boolean usesFallbacks) {
+        hasWrittenTooEarly |= dead.size() > 1 && reportsBeforeAllDeathsAreNoticed > 0;
         PreferenceList list = ring.preferenceList(Key.utf8(key));
         List<String> fallbacks =
                 new ArrayList<>(reachable(usesFallbacks ? list.fallbacks() : List.of()));
@@ -490,8 +498,10 @@ final class ModelCluster implements ScenarioCluster {
     public synchronized Map<String, NodeReport> reports() {
         settle();
         List<Map<String, Object>> peers = new ArrayList<>();
+        boolean late = dead.size() > 1 && reportsBeforeAllDeathsAreNoticed-- > 0;
         for (String node : nodes()) {
-            boolean seen = bug != Bug.NEVER_SUSPECTS && !reachable(node);
+            boolean unnoticed = late && !node.equals(Collections.min(dead));
+            boolean seen = bug != Bug.NEVER_SUSPECTS && !reachable(node) && !unnoticed;
             peers.add(
                     Map.of(
                             "id",

@@ -126,6 +126,16 @@ class RunningClusterTest {
         assertThat(bodiesSentTo(nodes.getFirst(), "/admin/links")).hasSize(2);
     }
 
+    /** The nodes may run with {@code --mode=strict}. */
+    @Test
+    void aSloppyWriteAsksForItsMode() {
+        cluster.writeSloppily("n1", "tea", "green");
+
+        assertThat(nodes.getFirst().getAllServeEvents())
+                .map(event -> event.getRequest().getUrl())
+                .anyMatch(url -> url.startsWith("/kv") && url.contains("mode=sloppy"));
+    }
+
     @Test
     void aRefusedSettingIsSentAgain() throws Exception {
         nodes.getFirst()

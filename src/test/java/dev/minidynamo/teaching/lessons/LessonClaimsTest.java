@@ -148,8 +148,8 @@ class LessonClaimsTest {
                 .extracting(comparison -> comparison.mine().size())
                 .containsExactly(1, 128, 128, 4, 1);
         assertThat(plain(run.steps().getLast()))
-                .contains("has compared 261 hashes for only 13 keys")
-                .contains("it is still 261 hashes, and one leaf of about 15 keys");
+                .contains("has compared 261 hashes for the lesson's 13 keys")
+                .contains("it takes only 261 hashes, and one leaf of about 15 keys");
     }
 
     @Test
@@ -210,9 +210,10 @@ class LessonClaimsTest {
                 .toList();
     }
 
-    @Test
-    void aTrialWithOtherSettingsDoesNotClaimTheConclusion() {
-        Recording run = run("lesson=keys&vnodes=9&without=HINTS&do=0ms:kill:n5");
+    @ParameterizedTest
+    @ValueSource(strings = {"vnodes=9&do=0ms:kill:n5", "do=0ms:kill:n2"})
+    void aTrialWithOtherSettingsOrActionsDoesNotClaimTheConclusion(String other) {
+        Recording run = run("lesson=keys&without=HINTS&" + other);
 
         assertThat(run.steps().getLast().text()).startsWith("The lesson is over");
     }
