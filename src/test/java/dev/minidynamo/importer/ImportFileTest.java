@@ -390,6 +390,10 @@ class ImportFileTest {
                         key("Numéro"),
                         "gives \"Numéro;Nom\" (records kept: 1 of 1)"),
                 arguments(
+                        "id\tb\n0\tZoë\n1\t\"a\tb\nc d\"\n2\tx\n3\t\"e\tf\"\n",
+                        key("id"),
+                        ", and read them as one row (records kept: 4 of 4)"),
+                arguments(
                         "town,n\nZ\u009frich,4\n",
                         key("town"),
                         "gives \"ZŸrich,4\" (records kept: 1 of 1)"));

@@ -61,7 +61,9 @@ import java.util.function.Consumer;
  *       <ol>
  *         <li>{@link EmptyClusterVariable#keepOldName} keeps an old name of the cluster.
  *         <li>{@code NodesFile.read} adds {@code nodes.json}.
- *         <li>{@link ApiProperties#applyTo} removes the properties that a node ignores.
+ *         <li>{@link ApiProperties#applyTo} removes the properties that a node ignores. It must
+ *             follow {@link #beforeBeans}, which warns of these properties while they are still
+ *             there.
  *         <li>{@link ListenAddressResolver#set} sets the server's address.
  *       </ol>
  * </ol>

@@ -191,9 +191,9 @@ final class HandoffScenario implements Scenario.Script {
         String standIns =
                 (fallbacks.size() == 1
                                 ? "%s stands in for %s as a fallback, and keeps the writes for it"
-                                      + " as hints."
+                                        + " as hints."
                                 : "%s stand in for %s as fallbacks, and keep the writes for them as"
-                                      + " hints.")
+                                        + " hints.")
                         .formatted(
                                 list(fallbacks),
                                 list(roles.victims().subList(0, fallbacks.size())));

@@ -2,12 +2,15 @@ package dev.minidynamo.app.environment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.config.CommandLineFlags;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.mock.env.MockEnvironment;
 
+import java.util.List;
 import java.util.Map;
 
 class HealthGroupsTest {
@@ -27,6 +30,18 @@ class HealthGroupsTest {
             String name, String value, boolean checked) {
         MockEnvironment environment = new MockEnvironment().withProperty(name, value);
         assertThat(HealthGroups.validation(environment).containsValue(false)).isEqualTo(!checked);
+    }
+
+    @Test
+    void theUserCanStillAskForTheCheck() {
+        String check = "management.endpoint.health.validate-group-membership";
+        MockEnvironment environment =
+                new MockEnvironment()
+                        .withProperty("management.endpoint.health.group.own.include", "quorum")
+                        .withProperty(check, "true");
+        CommandLineFlags none = new CommandLineFlags(Map.of(), List.of());
+        EnvironmentSteps.beforeBeans(environment, none, /* wholeCluster= */ false, _ -> {});
+        assertThat(environment.getProperty(check)).isEqualTo("true");
     }
 
     @ParameterizedTest
