@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.NetworkInterface;
+import java.net.ServerSocket;
 import java.time.Duration;
 
 class NodeClientTest {
@@ -32,7 +32,7 @@ class NodeClientTest {
     void aServerIsFoundAtTheLoopbackAddressThatJavaDoesNotTry() throws IOException {
         InetAddress other = InetAddress.getByName(OtherLoopback.of("localhost"));
         assertThat(other).isNotEqualTo(InetAddress.getByName("localhost"));
-        assumeTrue(NetworkInterface.getByInetAddress(other) != null, "this system lacks " + other);
+        assumeTrue(canListenOn(other), "this system lacks " + other);
         HttpServer server = HttpServer.create(new InetSocketAddress(other, 0), 0);
         server.createContext("/", exchange -> exchange.sendResponseHeaders(204, -1));
         server.start();
@@ -46,6 +46,14 @@ class NodeClientTest {
             server.stop(0);
         }
         assertThat(client.isHealthy("localhost:" + port)).isFalse();
+    }
+
+    private static boolean canListenOn(InetAddress address) {
+        try (ServerSocket _ = new ServerSocket(0, 1, address)) {
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     @Test
