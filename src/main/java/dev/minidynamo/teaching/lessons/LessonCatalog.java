@@ -73,8 +73,8 @@ public final class LessonCatalog {
         script.settle();
         script.step(
                 "Why a ring? A new node becomes the first owner only of the keys just before its"
-                    + " own positions. With hash modulo the number of nodes, most keys would get a"
-                    + " new first owner.");
+                        + " positions. With hash modulo the number of nodes, most keys would get a"
+                        + " new first owner.");
         List<Integer> places =
                 IntStream.rangeClosed(1, script.order.size())
                         .boxed()

@@ -32,8 +32,8 @@ final class RepairLessons {
         missWrite(script);
         script.step(
                 "A hint can be lost: it expires in a long outage, or its node runs out of room or"
-                    + " loses its disk. This lesson deletes the hint. So {3} still has soup when it"
-                    + " can be reached again.");
+                    + " loses its disk. This lesson deletes the hint. When {3} is back, it still"
+                    + " has soup.");
         script.cut(3, false);
         script.dropHints(3);
         script.run(1_500);
@@ -130,17 +130,17 @@ final class RepairLessons {
         script.await(() -> script.holds(3, "fish"));
         script.settle();
         script.trees(
-                "This run has compared "
+                "This run compared "
                         + script.hashesCompared()
                         + " hashes for the lesson's "
                         + script.keyCount()
-                        + " keys, which saves nothing. With a million keys and one difference, it"
+                        + " keys, which saves nothing. But one difference among a million keys"
                         + " takes only "
                         + (1
                                 + IntStream.range(0, MerkleTree.LEAF_LEVEL)
                                         .map(RepairLessons::children)
                                         .sum())
-                        + " hashes, and one leaf of about "
+                        + " hashes and one leaf of about "
                         + 1_000_000 / MerkleTree.LEAVES
                         + " keys.");
     }

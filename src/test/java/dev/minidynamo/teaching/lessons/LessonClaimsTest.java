@@ -148,8 +148,8 @@ class LessonClaimsTest {
                 .extracting(comparison -> comparison.mine().size())
                 .containsExactly(1, 128, 128, 4, 1);
         assertThat(plain(run.steps().getLast()))
-                .contains("has compared 261 hashes for the lesson's 13 keys")
-                .contains("it takes only 261 hashes, and one leaf of about 15 keys");
+                .contains("compared 261 hashes for the lesson's 13 keys")
+                .contains("a million keys takes only 261 hashes and one leaf of about 15 keys");
     }
 
     @Test
