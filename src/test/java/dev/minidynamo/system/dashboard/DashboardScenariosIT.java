@@ -173,6 +173,7 @@ class DashboardScenariosIT extends DashboardFixture {
                 screen.shows(screen.node("n4"), "found 5 hints on its disk");
                 seen(screen.find(".exchange .response"))
                         .hasText(new String[] {"refused", "stored"});
+                seen(screen.find("#headline h1")).hasText("n2 and n3 are down.");
                 screen.isLegible();
                 screen.page().close();
             }
