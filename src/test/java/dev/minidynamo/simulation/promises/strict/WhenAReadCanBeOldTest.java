@@ -81,6 +81,19 @@ class WhenAReadCanBeOldTest {
         expectFishEverywhereInTheEnd(story);
     }
 
+    @Test
+    @DisplayName("One strict read finds a failed delete, and so does the next")
+    void aFailedDelete() {
+        Story story = withSoup(3);
+        treatWritesOfClients(story, RequestFate.LOST);
+        assertThat(story.tryDelete(N1, LUNCH, w(2, STRICT))).isIndeterminate();
+        story.waitFor(seconds(3));
+        slowDownN1(story);
+
+        assertThat(story.get(N1, LUNCH, r(2, STRICT))).isMissing();
+        assertThat(story.get(N3, LUNCH, r(2, STRICT))).isMissing();
+    }
+
     @ParameterizedTest
     @CsvSource({"SLOPPY, soup", "STRICT, fish"})
     @DisplayName("One read finds an unfinished write, and the next sloppy read misses it")
