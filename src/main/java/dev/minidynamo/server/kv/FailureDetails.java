@@ -152,7 +152,7 @@ final class FailureDetails {
     /** If the key keeps siblings, a retry without the context could add the value a second time. */
     private static String howToRetry(@Nullable Siblings retryContext) {
         return retryContext == null
-                ? "it is safe to retry the write"
+                ? "you can retry, which counts as a second write"
                 : "retry with the Dynamo-Context of this response, so that the retry replaces this"
                         + " write";
     }

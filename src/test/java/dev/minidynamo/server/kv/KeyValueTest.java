@@ -295,7 +295,7 @@ class KeyValueTest extends AbstractOneNodeTest {
                 .contains("\"outcome\":\"indeterminate\"")
                 .contains("\"required\":1")
                 .contains("\"acknowledged\":0")
-                .contains("(0 acknowledged, W=1)", "it is safe to retry the write")
+                .contains("(0 acknowledged, W=1)", "you can retry, which counts as a second write")
                 .contains("\"node\":\"n1\"");
     }
 
