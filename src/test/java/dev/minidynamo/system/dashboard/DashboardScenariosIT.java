@@ -4,6 +4,7 @@ import static dev.minidynamo.system.support.Chromium.seen;
 import static dev.minidynamo.system.support.Chromium.violations;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Download;
@@ -13,7 +14,17 @@ import com.microsoft.playwright.assertions.LocatorAssertions.HasAttributeOptions
 import com.microsoft.playwright.assertions.LocatorAssertions.IsEnabledOptions;
 import com.microsoft.playwright.options.BoundingBox;
 
+import dev.minidynamo.api.JsonMapping;
+import dev.minidynamo.api.MembersReport;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.server.runtime.ReadOnlyFileDisk;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Disk;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.storage.StoreOptions;
+import dev.minidynamo.store.storage.state.CompletePartitionsFile;
+import dev.minidynamo.store.storage.state.EarlierRingsFile;
+import dev.minidynamo.store.storage.wal.ChecksummedFile;
 import dev.minidynamo.system.support.HostedProgram;
 import dev.minidynamo.system.support.OwnCluster;
 import dev.minidynamo.system.support.ReplayReader;
@@ -33,6 +44,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -158,6 +170,9 @@ class DashboardScenariosIT extends DashboardFixture {
             seen(steps.nth(step)).hasAttribute("data-state", "passed", STEP_TIMEOUT);
             seen(next).isEnabled();
             seen(steps.nth(step).locator(".watch")).isVisible();
+            if (steps.nth(step).innerText().contains("Add a spare node")) {
+                awaitJoinOnDisk("n4");
+            }
             if (steps.nth(step).innerText().contains("in strict mode")) {
                 seen(page.locator(".exchange").last()).containsText("(strict) refused");
                 seen(page.locator("#copies :is([data-state=old], .tag)")).hasCount(0);
@@ -202,6 +217,25 @@ class DashboardScenariosIT extends DashboardFixture {
         seen(report.locator(".lesson")).hasAttribute("href", "simulate?lesson=sloppy-quorum");
         report.getByText("What happened?").click();
         seen(page.locator("#sentence")).containsText(Pattern.compile("n[23] is killed"));
+    }
+
+    /**
+     * Waits until a new node has recorded that it has all its data, which takes about a second. If
+     * it is killed before that, it has to catch up again after its restart.
+     */
+    private void awaitJoinOnDisk(String id) {
+        Disk disk = new ReadOnlyFileDisk(cluster.folder().resolve("data").resolve(id));
+        ChecksummedFile complete = CompletePartitionsFile.file(disk, StoreOptions.DIRECTORY);
+        MembersReport members =
+                JsonMapping.MAPPER.treeToValue(
+                        cluster.json("n1", "/admin/ring"), MembersReport.class);
+        BitSet owned = new Ring(members.config()).ownedBy(new NodeId(id));
+        await().atMost(Duration.ofSeconds(60))
+                .ignoreExceptions()
+                .untilAsserted(() -> {
+                    assertThat(BitSet.valueOf(complete.read().body())).isEqualTo(owned);
+                    assertThat(new EarlierRingsFile(disk).read().rings()).isEmpty();
+                });
     }
 
     @Test
