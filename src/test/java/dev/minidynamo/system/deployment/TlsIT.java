@@ -78,6 +78,7 @@ class TlsIT {
                         folder.path().resolve("cluster.log"));
         await().atMost(TIMEOUT).ignoreExceptions().until(() -> put("n1", "first") == 204);
         await().atMost(TIMEOUT).ignoreExceptions().until(() -> dashboardStatus() == 200);
+        await().atMost(TIMEOUT).until(TlsIT::allNodesAreUp);
     }
 
     @AfterAll
@@ -96,6 +97,14 @@ class TlsIT {
 
     private static int dashboardStatus() throws Exception {
         return send(stranger, "GET", dashboard() + "/").statusCode();
+    }
+
+    /** Whether all three nodes answer reads, and the dashboard has noticed it. */
+    private static boolean allNodesAreUp() throws Exception {
+        return send(member, "GET", url("n2", "/kv/first?r=3")).statusCode() == 200
+                && send(stranger, "GET", dashboard() + "/events/state")
+                        .body()
+                        .contains("3 of 3 nodes up");
     }
 
     private static Map<String, String> environment() {
