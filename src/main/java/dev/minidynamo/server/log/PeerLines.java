@@ -42,6 +42,10 @@ final class PeerLines {
             if (peer.liveness() == Liveness.UP) {
                 phase = Phase.REACHABLE;
                 loggedOutages = peer.timesDown();
+            } else if (peer.liveness() == Liveness.DOWN && peer.timesDown() > 1) {
+                // The peer has come up and gone down again between two samples.
+                phase = Phase.REACHABLE;
+                loggedOutages = peer.timesDown() - 1;
             } else if (peer.silentMillis() < START_MILLIS) {
                 return false;
             }

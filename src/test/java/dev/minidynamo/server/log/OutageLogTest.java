@@ -107,6 +107,15 @@ class OutageLogTest {
     }
 
     @Test
+    void aPeerThatCameUpAndDiedBetweenTwoSamplesIsReportedAtOnce() {
+        peerIs(Liveness.DOWN, 5);
+        silentMillis = 0;
+        peerIs(Liveness.DOWN, 2);
+
+        assertThat(lines).containsExactly("WARN n3 has been unreachable for 2 s (why).");
+    }
+
+    @Test
     void anOutageOfANightHasFourLines() {
         peerIs(Liveness.UP, 5);
         hints = 3;
