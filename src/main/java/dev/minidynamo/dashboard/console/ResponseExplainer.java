@@ -377,8 +377,13 @@ public final class ResponseExplainer {
                 .max(Comparator.comparing(write -> write.cell.version()));
     }
 
+    /**
+     * Whether cut links separate a node from the coordinator. It is not enough that the nodes
+     * consider each other down, because they also do so for a moment after a split has been healed.
+     */
     private boolean isOnOtherSide(String node) {
         return NetworkSplit.of(cluster)
+                .filter(NetworkSplit::cut)
                 .filter(split -> split.separates(form.node(), node))
                 .isPresent();
     }

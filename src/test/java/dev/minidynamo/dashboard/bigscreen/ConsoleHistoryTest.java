@@ -144,6 +144,36 @@ sloppy get n1    | not found     | n1:newest n2:newest n4:pending        | not f
         assertThat(answer.outcome().word() + ": " + answer.why()).isEqualTo(shown);
     }
 
+    /** After a heal, the nodes consider each other down until the next heartbeats arrive. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    4000 | old: Only n1 and n2 answered, and n4 had “cake”.
+                    6000 | found: Only n1 and n2 answered.
+                    """)
+    void aReadDirectlyAfterAHealMentionsNoSides(long cakeAgo, String shown) {
+        considerDown(List.of("n1", "n2"), List.of("n3", "n4"));
+        considerDown(List.of("n3", "n4"), List.of("n1", "n2"));
+        cluster =
+                new SampleCopies()
+                        .copy("lunch", "rice", WRITTEN_AGO, "n1", "n2")
+                        .copy("lunch", "cake", cakeAgo, "n4")
+                        .in(cluster);
+        ConsoleAnswer answer = answer("sloppy get n1", "found", "n1:newest n2:newest n4:down");
+        assertThat(answer.outcome().word() + ": " + answer.why()).isEqualTo(shown);
+    }
+
+    private void considerDown(List<String> observers, List<String> others) {
+        var peers = others.stream().map(id -> Map.of("id", id, "liveness", "DOWN")).toList();
+        for (String observer : observers) {
+            cluster =
+                    SampleSnapshots.told(
+                            cluster, observer, Map.of("peers", Map.of("peers", peers)));
+        }
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
