@@ -20,6 +20,7 @@ import org.springframework.http.MediaType;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.test.web.servlet.request.RequestPostProcessor;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -191,6 +192,21 @@ class ControlTest extends AbstractDashboardTest {
                                         "The network is split: n1 on one side, n2 and n3 on the"
                                                 + " other."));
         assertThat(nodes.all().getFirst().rules.get()).isEqualTo(before + 2);
+    }
+
+    @Test
+    void theDashboardKnowsOfAHealWhenItAnswers() throws Exception {
+        FakeNode n3 = nodes.all().getLast();
+        n3.links = Map.of("n1", Map.of("drop", true, "leftMillis", 20_000));
+        await().until(() -> !poller.snapshot().links().isEmpty());
+        n3.links = Map.of();
+        n3.statusDelay = Duration.ofMillis(200);
+        try {
+            mvc.perform(post("/control/heal").with(OWN)).andExpect(status().isOk());
+            assertThat(poller.snapshot().links()).isEmpty();
+        } finally {
+            n3.statusDelay = Duration.ZERO;
+        }
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.net.InetSocketAddress;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 
 /** A stub of a node that answers what the dashboard asks, without being a store. */
 public final class FakeNode implements AutoCloseable {
@@ -61,6 +63,7 @@ public final class FakeNode implements AutoCloseable {
     volatile String liveness = "UP";
 
     volatile Map<String, Object> links = Map.of();
+    volatile Duration statusDelay = Duration.ZERO;
 
     FakeNode(String id, int port, List<String> all) throws IOException {
         this.id = id;
@@ -69,7 +72,12 @@ public final class FakeNode implements AutoCloseable {
                 HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.createContext("/health", e -> answer(e, 200, "ok".getBytes(StandardCharsets.UTF_8)));
-        server.createContext("/debug/status", e -> json(e, 200, status()));
+        server.createContext(
+                "/debug/status",
+                e -> {
+                    LockSupport.parkNanos(statusDelay.toNanos());
+                    json(e, 200, status());
+                });
         server.createContext("/debug/explain", e -> json(e, 200, explain(query(e).get("key"))));
         server.createContext(
                 "/kv",
