@@ -109,14 +109,23 @@ final class BigScreenClaims {
         Predicate<CellPreview> written =
                 cell -> value.isEmpty() ? cell.values().isEmpty() : values(cell).contains(value);
         Predicate<String> has = node -> copy(node).anyMatch(written);
-        Predicate<String> hasOrAwaits =
+        // A hint can be delivered and deleted after its target was seen, and before its keeper was.
+        // So if there is no hint, the target is asked again.
+        Predicate<String> hasReceived =
+                node -> {
+                    if (running.get().contains(node)) {
+                        lookAt(node);
+                    }
+                    return has.test(node);
+                };
+        Predicate<String> awaits =
                 node ->
-                        has.test(node)
-                                || cluster.ids().stream()
-                                        .flatMap(this::hints)
-                                        .anyMatch(hint ->
-                                                hint.target().value().equals(node)
-                                                        && written.test(hint.cell()));
+                        cluster.ids().stream()
+                                .flatMap(this::hints)
+                                .anyMatch(hint ->
+                                        hint.target().value().equals(node)
+                                                && written.test(hint.cell()));
+        Predicate<String> hasOrAwaits = awaits.or(hasReceived);
         claim("The cop(?:y|ies) on NODES (?:was|were) enough\\.", m -> each(m, 1, has));
         claim(
                 "It went to NODES, with a hint for NODES\\.",
@@ -131,7 +140,7 @@ final class BigScreenClaims {
                                         2,
                                         keeper ->
                                                 hints(keeper).map(Hint::cell).anyMatch(written)
-                                                        || nodes(m, 3).anyMatch(has)));
+                                                        || nodes(m, 3).anyMatch(hasReceived)));
         claim("NODES already had a later write\\.", m -> each(m, 1, has.negate()));
         claim("It removed the values that the client had read\\.", _ -> key.startsWith("cart/"));
     }
@@ -292,31 +301,32 @@ final class BigScreenClaims {
     }
 
     private void look() {
+        running.get().forEach(this::lookAt);
+    }
+
+    private void lookAt(String node) {
         byte[] wanted = key.getBytes(UTF_8);
         String query =
                 JsonMapping.MAPPER.writeValueAsString(new LocalCopiesReport.Query(List.of(wanted)));
-        for (String node : running.get()) {
-            // The request is repeated, because a node that has just been resumed refuses requests
-            // while it works through those that the dashboard has sent meanwhile.
-            String json =
-                    await().pollDelay(Duration.ZERO)
-                            .atMost(Duration.ofSeconds(45))
-                            .until(
-                                    () ->
-                                            cluster.send(
-                                                    "POST",
-                                                    cluster.url(node) + "/copies",
-                                                    query,
-                                                    "Content-Type",
-                                                    "application/json"),
-                                    answer -> answer.statusCode() == 200)
-                            .body();
-            JsonMapping.MAPPER.readValue(json, LocalCopiesReport.class).keys().stream()
-                    .filter(state -> Arrays.equals(state.key(), wanted))
-                    .forEach(state ->
-                            held.computeIfAbsent(key, _ -> new HashMap<>()).put(node, state));
-            valuesOn(node).forEach(value -> everHeld.add(node + " " + value));
-        }
+        // The request is repeated, because a node that has just been resumed refuses requests
+        // while it works through those that the dashboard has sent meanwhile.
+        String json =
+                await().pollDelay(Duration.ZERO)
+                        .atMost(Duration.ofSeconds(45))
+                        .until(
+                                () ->
+                                        cluster.send(
+                                                "POST",
+                                                cluster.url(node) + "/copies",
+                                                query,
+                                                "Content-Type",
+                                                "application/json"),
+                                answer -> answer.statusCode() == 200)
+                        .body();
+        JsonMapping.MAPPER.readValue(json, LocalCopiesReport.class).keys().stream()
+                .filter(state -> Arrays.equals(state.key(), wanted))
+                .forEach(state -> held.computeIfAbsent(key, _ -> new HashMap<>()).put(node, state));
+        valuesOn(node).forEach(value -> everHeld.add(node + " " + value));
     }
 
     /** Returns the nodes that a node cannot reach, or still considers down. */
