@@ -94,9 +94,7 @@ class BackupIT {
                 cluster.restart(other);
             }
             cluster.restart("n2");
-            cluster.await(
-                    "n2 has caught up",
-                    () -> cluster.json("n2", "/debug/ae").path("synchronised").asBoolean());
+            cluster.awaitCaughtUp("n2");
             assertThat(cluster.ownCopy("n2", "user/ann")).isEqualTo("saved");
 
             cluster.send("DELETE", cluster.url("n1") + "/kv/user/ann", null);
@@ -147,9 +145,7 @@ class BackupIT {
             cluster.await(
                     "n1 says where its values are",
                     () -> cluster.log("n1").contains("22 old values are set aside"));
-            cluster.await(
-                    "n1 has caught up",
-                    () -> cluster.json("n1", "/debug/ae").path("synchronised").asBoolean());
+            cluster.awaitCaughtUp("n1");
             JsonNode persist = cluster.json("n1", "/debug/persist");
             assertThat(persist.path("set_aside_values").asInt()).isEqualTo(22);
             assertThat(cluster.log("n1")).contains(persist.path("set_aside_command").asString());

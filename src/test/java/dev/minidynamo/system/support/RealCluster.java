@@ -104,6 +104,7 @@ public final class RealCluster implements AutoCloseable {
         cluster.closeIfFailing(() -> {
             cluster.launchAgent();
             cluster.ports.keySet().forEach(cluster::awaitAcquainted);
+            cluster.ports.keySet().forEach(cluster::awaitCaughtUp);
             cluster.awaitAllShownUp();
         });
         return cluster;
@@ -187,11 +188,15 @@ public final class RealCluster implements AutoCloseable {
         awaitReady(id);
     }
 
-    /** Starts all nodes at once, after all have ended, and waits until they see each other. */
+    /**
+     * Starts all nodes at once, after all have ended, and waits until they see each other and
+     * answer reads.
+     */
     public void startAll() {
         ports.keySet().forEach(this::launch);
         ports.keySet().forEach(this::awaitReady);
         ports.keySet().forEach(this::awaitAcquainted);
+        ports.keySet().forEach(this::awaitCaughtUp);
     }
 
     /**
@@ -248,6 +253,14 @@ public final class RealCluster implements AutoCloseable {
     /** Waits until a node answers readiness. */
     public void awaitReady(String id) {
         await(id + " is ready", () -> ready(id));
+    }
+
+    /**
+     * Waits until a node counts for reads. Its readiness does not show this, because a node that
+     * starts before its peers finds them down, and becomes ready without catching up.
+     */
+    public void awaitCaughtUp(String id) {
+        await(id + " has caught up", () -> json(id, "/debug/ae").path("synchronised").asBoolean());
     }
 
     /** Gives a node that is down another port in nodes.json. */
