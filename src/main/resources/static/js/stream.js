@@ -22,6 +22,8 @@ let query;
 const extras = new URLSearchParams();
 let mayReload;
 let events = []; // they are shown with the next sample
+let waiting = []; // deltas that are shown when a later delta brings the fragments
+let polled = false; // whether a poll has replaced the state to which the stream's deltas refer
 
 // Whether the page has heard from the cluster since it was loaded.
 export let informed = false;
@@ -70,6 +72,7 @@ function connect() {
   source = new EventSource(`events?${wholeQuery()}`);
   receive("snapshot", (all) => {
     failures = 0;
+    polled = false;
     take(all);
   });
   receive("delta", takeDelta);
@@ -78,16 +81,21 @@ function connect() {
 }
 
 function takeDelta(delta) {
+  waiting.push([delta, delta.sample ? events.splice(0) : []]);
+  if (!delta.fragments) return;
   showFragments(delta.fragments);
-  if (delta.sample) for (const event of events.splice(0)) tell("timeline", event);
-  tell("delta", delta);
-  noteMembers(delta.values.page);
+  for (const [update, itsEvents] of waiting.splice(0)) {
+    for (const event of itsEvents) tell("timeline", event);
+    tell("delta", update);
+    noteMembers(update.values.page);
+  }
 }
 
 // A dashboard that was started with another nodes.json has another page.
 function take(all) {
   informed = true;
   events = [];
+  waiting = [];
   showFragments(all.fragments);
   const { page, started } = document.body.dataset;
   document.body.dataset.started = all.values.started;
@@ -104,6 +112,7 @@ function noteMembers(page) {
 
 function receive(name, handle) {
   source.addEventListener(name, (event) => {
+    if (polled && name !== "snapshot") return connect();
     heard();
     handle(JSON.parse(event.data));
   });
@@ -134,7 +143,8 @@ async function poll() {
     const answer = await fetch(`events/state?${asked}`, { signal: AbortSignal.timeout(POLL_EVERY) });
     if (!answer.ok) return;
     const all = await answer.json();
-    if (asked !== wholeQuery()) return;
+    if (!polling || asked !== wholeQuery()) return;
+    polled = true;
     lastHeard = Date.now();
     show("polling");
     take(all);

@@ -230,13 +230,14 @@ public final class EventStreamHub {
 
         /**
          * Returns the body of a message with the fragments that have changed. If a newer update is
-         * already queued, the fragments are left to that update.
+         * already queued, a delta leaves its fragments to that update, and the page shows both
+         * together.
          */
         private Object bodyOf(Message message) {
             if (view == null || message.moment == null) {
                 return message.body;
             }
-            if (!sentFragments.isEmpty()
+            if (message.name.equals("delta")
                     && queue.stream().anyMatch(later -> later.moment != null)) {
                 return message.body;
             }

@@ -21,8 +21,12 @@ import jakarta.servlet.http.HttpServletResponseWrapper;
 import org.junit.jupiter.api.Test;
 import org.springframework.test.web.servlet.MvcResult;
 import org.springframework.test.web.servlet.setup.MockMvcBuilders;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
 import java.io.IOException;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -35,6 +39,7 @@ class EventStreamHubTest {
     private static final int TIMEOUT_SECONDS = 30;
 
     private final Thread tester = Thread.currentThread();
+    private final CountDownLatch writing = new CountDownLatch(1);
     private final CountDownLatch reading = new CountDownLatch(1);
     private final ClusterConfig config = SampleSnapshots.cluster(3);
     private final ProcessSupervisor supervisor =
@@ -57,6 +62,7 @@ class EventStreamHubTest {
         @Override
         public void write(int oneByte) throws IOException {
             if (!Thread.currentThread().equals(tester)) {
+                writing.countDown();
                 awaitReading();
             }
             out.write(oneByte);
@@ -81,7 +87,21 @@ class EventStreamHubTest {
         public void setWriteListener(WriteListener listener) {}
     }
 
+    /** Serves a page whose only fragment shows the word for n1. */
+    @RestController
+    class PageWithFragment {
+
+        @GetMapping("/page/events")
+        SseEmitter events() {
+            return hub.connect(moment -> Map.of("word", moment.cluster().head("n1").word()));
+        }
+    }
+
     private MvcResult connected() throws Exception {
+        return connected("/events");
+    }
+
+    private MvcResult connected(String path) throws Exception {
         Filter slow =
                 (request, response, chain) ->
                         chain.doFilter(
@@ -93,10 +113,10 @@ class EventStreamHubTest {
                                         return new Held(super.getOutputStream());
                                     }
                                 });
-        return MockMvcBuilders.standaloneSetup(hub)
+        return MockMvcBuilders.standaloneSetup(hub, new PageWithFragment())
                 .addFilters(slow)
                 .build()
-                .perform(get("/events"))
+                .perform(get(path))
                 .andExpect(request().asyncStarted())
                 .andReturn();
     }
@@ -117,6 +137,22 @@ class EventStreamHubTest {
         assertThat(Pattern.compile("event:snapshot").matcher(received(page)).results()).hasSize(2);
         timeline.add("n1", "hints", "hint stored", "one more");
         await().until(() -> received(page).contains("one more"));
+    }
+
+    @Test
+    void theWholeStateHasItsFragmentsEvenIfANewerUpdateIsWaiting() throws Exception {
+        MvcResult page = connected("/page/events");
+        await().until(() -> writing.getCount() == 0 || received(page).contains("event:snapshot"));
+        for (int i = 0; i < EventStreamHub.MAX_QUEUED_EVENTS + 10; i++) {
+            hub.showAction("n1", "action " + i);
+        }
+        hub.showAction("n1", "the last action");
+        reading.countDown();
+
+        await().until(() -> received(page).contains("{\"word\":\"the last action\"}"));
+        assertThat(received(page).lines().filter(line -> line.contains("\"samples\"")))
+                .hasSize(2)
+                .allMatch(wholeState -> wholeState.contains("\"fragments\""));
     }
 
     @Test
