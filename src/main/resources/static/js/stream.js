@@ -22,8 +22,8 @@ let query;
 const extras = new URLSearchParams();
 let mayReload;
 let events = []; // they are shown with the next sample
-let waiting = []; // deltas that are shown when a later delta brings the fragments
-let polled = false; // whether a poll has replaced the state to which the stream's deltas refer
+let pendingDeltas = []; // they are shown when a later delta brings the fragments
+let polledSinceConnect = false;
 
 // Whether the page has heard from the cluster since it was loaded.
 export let informed = false;
@@ -69,10 +69,10 @@ function connect() {
   clearTimeout(retry);
   source?.close();
   lastStreamed = Date.now();
+  polledSinceConnect = false;
   source = new EventSource(`events?${wholeQuery()}`);
   receive("snapshot", (all) => {
     failures = 0;
-    polled = false;
     take(all);
   });
   receive("delta", takeDelta);
@@ -81,13 +81,13 @@ function connect() {
 }
 
 function takeDelta(delta) {
-  waiting.push([delta, delta.sample ? events.splice(0) : []]);
+  pendingDeltas.push({ delta, events: delta.sample ? events.splice(0) : [] });
   if (!delta.fragments) return;
   showFragments(delta.fragments);
-  for (const [update, itsEvents] of waiting.splice(0)) {
-    for (const event of itsEvents) tell("timeline", event);
-    tell("delta", update);
-    noteMembers(update.values.page);
+  for (const pending of pendingDeltas.splice(0)) {
+    for (const event of pending.events) tell("timeline", event);
+    tell("delta", pending.delta);
+    noteMembers(pending.delta.values.page);
   }
 }
 
@@ -95,7 +95,7 @@ function takeDelta(delta) {
 function take(all) {
   informed = true;
   events = [];
-  waiting = [];
+  pendingDeltas = [];
   showFragments(all.fragments);
   const { page, started } = document.body.dataset;
   document.body.dataset.started = all.values.started;
@@ -112,7 +112,8 @@ function noteMembers(page) {
 
 function receive(name, handle) {
   source.addEventListener(name, (event) => {
-    if (polled && name !== "snapshot") return connect();
+    // The message may be older than the poll. A new stream begins with a newer snapshot.
+    if (polledSinceConnect) return connect();
     heard();
     handle(JSON.parse(event.data));
   });
@@ -144,7 +145,7 @@ async function poll() {
     if (!answer.ok) return;
     const all = await answer.json();
     if (!polling || asked !== wholeQuery()) return;
-    polled = true;
+    polledSinceConnect = true;
     lastHeard = Date.now();
     show("polling");
     take(all);

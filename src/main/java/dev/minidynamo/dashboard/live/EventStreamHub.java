@@ -229,8 +229,8 @@ public final class EventStreamHub {
         }
 
         /**
-         * Returns the body of a message with the fragments that have changed. If a newer update is
-         * already queued, a delta leaves its fragments to that update, and the page shows both
+         * Returns the body of a message with the fragments that have changed. If a newer delta is
+         * already queued, a delta leaves its fragments to that one, and the page shows both
          * together.
          */
         private Object bodyOf(Message message) {
