@@ -36,10 +36,12 @@ class StartGainsIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Path PACKAGE = Path.of("target/dist/mini-dynamo/bin/mini-dynamo");
 
-    private static final Map<String, String> NO_PROFILES =
-            overriding("-XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining");
+    private static final String NO_PROFILES =
+            "-XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining";
 
-    /** These options and those of {@link #USUAL_ORDER} restore Java's default values. */
+    /** This option, and those of the next two constants, restore Java's default values. */
+    private static final String USUAL_PROFILING = "-XX:Tier3DelayOn=5";
+
     private static final Map<String, String> USUAL_INLINING =
             overriding("-XX:FreqInlineSize=325 -XX:InlineSmallCode=2500");
 
@@ -83,10 +85,15 @@ class StartGainsIT {
     @RepeatedTest(PAIRS)
     void newNodesTakeWrites() throws Exception {
         List<Double> with = writesPerSecond(Map.of(), 10, 20);
+        List<Double> withoutProfiles = writesPerSecond(overriding(NO_PROFILES), 10, 20);
         compare(
                 "the profiles, writes in seconds 0 to 10",
                 with.getFirst(),
-                writesPerSecond(NO_PROFILES, 10).getFirst());
+                withoutProfiles.getFirst());
+        compare(
+                "later profiling, writes without profiles in seconds 10 to 30",
+                withoutProfiles.getLast(),
+                writesPerSecond(overriding(NO_PROFILES + " " + USUAL_PROFILING), 10, 20).getLast());
         compare(
                 "the busiest methods first, writes in seconds 0 to 10",
                 with.getFirst(),
