@@ -39,7 +39,7 @@ class StartGainsIT {
     private static final String NO_PROFILES =
             "-XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining";
 
-    /** This option, and those of the next two constants, restore Java's default values. */
+    // The constants named USUAL_ restore Java's default values.
     private static final String USUAL_PROFILING = "-XX:Tier3DelayOn=5";
 
     private static final Map<String, String> USUAL_INLINING =
@@ -91,7 +91,7 @@ class StartGainsIT {
                 with.getFirst(),
                 withoutProfiles.getFirst());
         compare(
-                "later profiling, writes without profiles in seconds 10 to 30",
+                "delayed profiling, writes without profiles in seconds 10 to 30",
                 withoutProfiles.getLast(),
                 writesPerSecond(overriding(NO_PROFILES + " " + USUAL_PROFILING), 10, 20).getLast());
         compare(

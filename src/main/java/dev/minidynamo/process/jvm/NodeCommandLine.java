@@ -47,7 +47,10 @@ public final class NodeCommandLine {
      */
     private static final DataSize MAX_YOUNG_HEAP = DataSize.ofMegabytes(32);
 
-    /** The options that every node gets. The image and Kubernetes read the same file. */
+    /**
+     * The options of every node that this program starts. The image and Kubernetes read the same
+     * file.
+     */
     private static final List<String> FIXED_OPTIONS = readOptions("/java.options");
 
     /** Options that a child inherits; the container image and spring-boot:run set them. */

@@ -43,6 +43,19 @@ class NodeCommandLineTest {
                 .endsWith("-Xms" + (96 << 20));
     }
 
+    /**
+     * Java itself reads the file in the image, and takes each word outside a comment as an option.
+     */
+    @Test
+    void aNodeGetsEachOptionThatJavaWouldReadFromTheFile() throws IOException {
+        String file = Files.readString(Path.of("src/main/resources/java.options"));
+        String[] options = file.replaceAll("#.*", "").strip().split("\\s+");
+
+        assertThat(NodeCommandLine.jvmFlags("256m", 2))
+                .containsSequence(options)
+                .contains("-XX:Tier3DelayOn=0");
+    }
+
     @Test
     void flagsKeepTheirQuotesOnTheWayToANode() {
         List<String> flags =
