@@ -3,14 +3,12 @@ package dev.minidynamo.system.dashboard;
 import static dev.minidynamo.system.support.Chromium.seen;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
 
 import org.junit.jupiter.api.Test;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
@@ -94,10 +92,7 @@ class LateUpdatesIT extends DashboardFixture {
     }
 
     private static void awaitTrue(DashboardPage live, String expression) {
-        await(expression)
-                .atMost(Duration.ofSeconds(45))
-                .pollInSameThread()
-                .until(() -> (Boolean) live.page().evaluate(expression));
+        live.page().waitForCondition(() -> (Boolean) live.page().evaluate(expression));
     }
 
     /** Waits until the page has painted a sample that was taken after this call. */
