@@ -21,18 +21,16 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
  * {@code /debug/status}: the state of a node.
  *
- * @param version null if the node does not report it
+ * @param version null only in the dashboard's report of a node that has never answered
  * @param commit the commit of the node's build; null if it is unknown
- * @param notReadyBecause why the readiness probe fails; empty if it passes, or if the node runs
- *     1.7.0
+ * @param notReadyBecause why the readiness probe fails; empty if it passes
  * @param unsaved whether the ring, the cluster's id or the progress of catching up is not yet on
- *     disk; false if the node runs 1.7.0
+ *     disk
  * @param ringEpoch the epoch of the ring, which grows with each change
  * @param nodesFileDifference how the node's {@code nodes.json} differs from what the cluster uses;
  *     empty if it does not differ
@@ -67,14 +65,6 @@ public record NodeReport(
         @Nullable String mode,
         @Nullable DiskSpace disk) {
 
-    public NodeReport {
-        // Nodes of 1.7.0 do not send the first two, and the dashboard's empty report has none.
-        notReadyBecause = Objects.requireNonNullElse(notReadyBecause, "");
-        standing = Objects.requireNonNullElse(standing, ClusterStanding.USUAL);
-        nodesFileDifference = Objects.requireNonNullElse(nodesFileDifference, "");
-        problems = Objects.requireNonNullElse(problems, List.of());
-    }
-
     /** The file system that has the node's data folder. */
     public record DiskSpace(long freeBytes, long totalBytes) {}
 
@@ -84,7 +74,7 @@ public record NodeReport(
         public static final Link CUT = new Link(true, 0, 0, 0);
     }
 
-    /** Returns the version that the node runs, or null if it does not report one. */
+    /** Returns the version that the node runs, or null if it has never answered. */
     public @Nullable BuildVersion build() {
         return version == null ? null : new BuildVersion(version, commit);
     }

@@ -107,13 +107,7 @@ public final class ServerCapabilities {
                             Map.of(KeyHeaders.DEADLINE, LATEST_DEADLINE),
                             timeout);
         }
-        ServerAnswer told = new ServerAnswer(server, answer);
-        if (answer.ok()
-                && !takesBatches(told)
-                && String.valueOf(answer.header("Allow")).contains("PUT")) {
-            return Attempt.unreachable("its version is too old for this command; upgrade it");
-        }
-        Attempt attempt = Attempt.of(told, Attempt.Timing.NONE);
+        Attempt attempt = Attempt.of(new ServerAnswer(server, answer), Attempt.Timing.NONE);
         if (answer.isUnavailable() && answer.header(KeyHeaders.TIME) == null) {
             return attempt;
         }

@@ -35,9 +35,6 @@ public record NodeProblem(String subject, String text) {
     /** The subject if a new machine cannot catch up, because members use the old address. */
     public static final String REPLACEMENT = "replacement";
 
-    /** The subject if a member runs a release that is too old for this node. */
-    public static final String OLD_RELEASE = "old release";
-
     /** The subject if the memory for keys is full or nearly full. */
     public static final String MEMORY = "memory";
 

@@ -98,7 +98,6 @@ public final class NodeProblemMonitor {
         checkStorage(storage);
         checkSecret();
         checkRing();
-        checkReleases();
         checkCatchUp(repair);
         checkPeers(hints);
         checkHintLimits(hints);
@@ -203,21 +202,6 @@ public final class NodeProblemMonitor {
                             + up
                             + ", counting itself.";
             add(NodeProblem.QUORUM, LONG_MILLIS, text);
-        }
-    }
-
-    private void checkReleases() {
-        List<NodeId> older =
-                ring.peersOf(self).stream()
-                        .filter(peer -> failureDetector.peer(peer).isTooOld())
-                        .toList();
-        if (!older.isEmpty()) {
-            add(
-                    NodeProblem.OLD_RELEASE,
-                    0,
-                    "Upgrade "
-                            + namesOf(older)
-                            + ": a node of a version before 1.4.0 counts as down.");
         }
     }
 

@@ -115,6 +115,10 @@ public final class FakeNode implements AutoCloseable {
         s.put("cluster", "demo");
         s.put("startedMillis", started);
         s.put("synchronised", true);
+        s.put("notReadyBecause", "");
+        s.put("standing", "USUAL");
+        s.put("problems", List.of());
+        s.put("nodesFileDifference", "");
         s.put("ringFingerprint", RING);
         s.put("links", links);
         s.put("clock", Map.of("wallMillis", now, "offsetMillis", -3));

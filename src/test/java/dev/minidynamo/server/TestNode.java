@@ -305,7 +305,6 @@ public final class TestNode implements AutoCloseable {
                         RecordCountWatermark.NONE,
                         Horizon.NEW,
                         null,
-                        true,
                         deadEntryCost,
                         full);
             }

@@ -243,7 +243,7 @@ public record StartupMembership(ClusterConfig cluster, Source source, Member sel
     }
 
     private static String noNode(HostPort member) {
-        return member + " is not a node, or its version is too old";
+        return member + " is not a node";
     }
 
     private static NodeId id(String text) {

@@ -49,8 +49,7 @@ public final class StatusCommand extends AbstractRingCommand {
                     NodeProblem.SECRET,
                     NodeProblem.REPLACEMENT,
                     NodeProblem.LISTED_ADDRESS,
-                    NodeProblem.UNREACHED,
-                    NodeProblem.OLD_RELEASE);
+                    NodeProblem.UNREACHED);
 
     /**
      * The default of {@code --timeout} during a wait, in which the next round asks again anyway.

@@ -50,6 +50,7 @@ public record NodeSnapshot(
         private static final String EMPTY =
                 """
                 {"synchronised": true, "ringFingerprint": "", "clock": {}, "links": {}, "events": [],
+                 "notReadyBecause": "", "standing": "USUAL", "problems": [], "nodesFileDifference": "",
                  "store": {"log": {}, "snapshot": {}}, "hints": {"targets": []},
                  "antiEntropy": {"enabled": true, "peers": []}, "peers": {"peers": []},
                  "coordinator": {"readLatency": {}, "writeLatency": {}}}

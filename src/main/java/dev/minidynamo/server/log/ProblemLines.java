@@ -59,7 +59,6 @@ final class ProblemLines {
             case NodeProblem.LISTED_ADDRESS -> "a member was refused because of its address";
             case NodeProblem.UNREACHED -> "no member could reach this node";
             case NodeProblem.REPLACEMENT -> "some members still used the old address of this node";
-            case NodeProblem.OLD_RELEASE -> "a member ran a version that is too old";
             case NodeProblem.MEMORY -> "the memory for keys was full or nearly full";
             case NodeProblem.CLOCK -> "writes were refused because of this node's clock";
             case NodeProblem.DISK_SPACE -> "the disk was full";

@@ -18,7 +18,6 @@ final class BatchHttpHeaders {
     private static final String CLUSTER_ID = "Dynamo-Cluster-Id";
     private static final String NO_ID = "none";
     private static final String DEAD_COST = "Dynamo-Dead-Cost";
-    private static final String CONDITIONS = "Dynamo-Conditions";
     private static final String FULL = "Dynamo-Full";
     private static final String TURNS = "Dynamo-Turns";
 
@@ -32,14 +31,8 @@ final class BatchHttpHeaders {
         if (header.full()) {
             out.accept(FULL, "true");
         }
-        // Nodes of 1.7.0 make conditional writes only with members that send these two.
-        out.accept(CONDITIONS, "all");
+        // Nodes of 2.0.0 refuse a peer that does not send this header.
         out.accept(TURNS, "true");
-    }
-
-    /** Whether the sender runs a release before 1.4.0, whose messages are different. */
-    static boolean isTooOld(HttpFields fields) {
-        return !fields.contains(TURNS);
     }
 
     /**
@@ -51,17 +44,17 @@ final class BatchHttpHeaders {
         return decoded.with(
                 HorizonHeader.parse(fields.get(HorizonHeader.NAME)),
                 clusterId(fields.get(CLUSTER_ID)),
-                fields.contains(CLUSTER_ID),
                 fields.contains(DEAD_COST, "high") ? DeadEntryCost.HIGH : DeadEntryCost.LOW,
                 fields.contains(FULL, "true"));
     }
 
     private static @Nullable ClusterId clusterId(@Nullable String text)
             throws MalformedMessageException {
+        if (text == null) {
+            throw new MalformedMessageException(CLUSTER_ID + " is missing");
+        }
         try {
-            return text == null || text.equals(NO_ID)
-                    ? null
-                    : new ClusterId(HexFormat.fromHexDigitsToLong(text));
+            return text.equals(NO_ID) ? null : new ClusterId(HexFormat.fromHexDigitsToLong(text));
         } catch (IllegalArgumentException notHexadecimal) {
             throw new MalformedMessageException(CLUSTER_ID + " is not a hexadecimal number");
         }

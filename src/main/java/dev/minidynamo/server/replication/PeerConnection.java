@@ -173,9 +173,6 @@ final class PeerConnection {
                         "%s answered at the address of %s; check the addresses in nodes.json"
                                 .formatted(from.sender(), peer));
             }
-            if (BatchHttpHeaders.isTooOld(response.headers())) {
-                return new Result.Unanswered(Transport.TOO_OLD);
-            }
             if (replies.size() != requests) {
                 return broken(
                         "%s answered %d requests with %d replies"

@@ -101,7 +101,7 @@ public final class ReplicationController {
 
     /**
      * Answers 200 with the encoded replies, even if requests fail, or 400 if the body is not a
-     * valid batch. A sender that is too old gets 426, because after a 400 it would try older forms.
+     * valid batch.
      */
     private void receive(RawRequest request, Consumer<BufferedResponse> respond) {
         String process =
@@ -109,14 +109,6 @@ public final class ReplicationController {
         ReplyCollector collector;
         try {
             RequestBatch batch = BatchCodec.decodeRequests(request.body());
-            if (BatchHttpHeaders.isTooOld(request.headers())) {
-                respond.accept(
-                        new ProblemException(
-                                        426,
-                                        "this node works only with nodes of version 1.4.0 or later")
-                                .toResponse());
-                return;
-            }
             collector =
                     new ReplyCollector(
                             new RequestBatch(

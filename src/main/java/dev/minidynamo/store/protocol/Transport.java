@@ -15,9 +15,6 @@ public interface Transport {
     Reply SECRET_REFUSED =
             new Reply.Failed(Reply.Failure.UNREACHABLE, "it has refused the secret of this node");
 
-    /** The reply if the peer runs a release before 1.4.0. Such a peer counts as down. */
-    Reply TOO_OLD = new Reply.Failed(Reply.Failure.BROKEN, "it runs a version before 1.4.0");
-
     /** The priorities of the requests that wait to be sent to a peer, the highest first. */
     enum Priority {
         CLIENT,

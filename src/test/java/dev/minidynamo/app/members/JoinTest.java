@@ -52,8 +52,8 @@ class JoinTest extends CommandLineFixture {
 
     @ParameterizedTest
     @CsvSource({
-        "200,'MEMBER is not a node, or its version is too old'",
-        "404,'MEMBER is not a node, or its version is too old'",
+        "200,'MEMBER is not a node'",
+        "404,'MEMBER is not a node'",
         "401,MEMBER requires the secret (DYNAMO_SECRET)"
     })
     void aJoinFailsIfTheSeedReturnsNoRing(int status, String reason) throws IOException {

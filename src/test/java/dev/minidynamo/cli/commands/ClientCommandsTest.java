@@ -227,6 +227,7 @@ class ClientCommandsTest extends CommandLineFixture {
             stub.answerWith(
                     """
                     {"nodes": [{"id": "n1", "address": "%s"}], "peers": {"peers": []},
+                     "notReadyBecause": "", "standing": "USUAL", "problems": [], "nodesFileDifference": "",
                      "hints": {"count": 3}, "antiEntropy": {}, "store": {"log": {"spaceShort": true}}}
                     """
                             .formatted(stub.uri().getAuthority()));
@@ -241,6 +242,7 @@ class ClientCommandsTest extends CommandLineFixture {
             stub.answerWith(
 """
 {"nodes": [{"id": "n1", "address": "%s"}], "node": "n1", "synchronised": false,
+ "notReadyBecause": "", "standing": "USUAL", "problems": [], "nodesFileDifference": "",
  "peers": {"peers": []}, "hints": {"targets": []}, "antiEntropy": {}, "store": {"log": {}}}
 """
                             .formatted(stub.uri().getAuthority()));

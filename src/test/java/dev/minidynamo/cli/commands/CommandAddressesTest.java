@@ -26,6 +26,7 @@ class CommandAddressesTest extends CommandLineFixture {
         stub.answerWith(
                 """
                 {"self": "%s", "node": "%<s", "synchronised": true, "peers": {"peers": []},
+                 "notReadyBecause": "", "standing": "USUAL", "problems": [], "nodesFileDifference": "",
                  "hints": {"count": 7, "targets": []}, "antiEntropy": {}, "store": {"log": {}},
                  "nodes": [{"id": "n1", "address": "127.0.0.1:1", "answers": true},
                            {"id": "n2", "address": "127.0.0.1:2", "answers": true},

@@ -36,7 +36,7 @@ class ControlCharactersTest extends CommandLineFixture {
                     nodes      | 200 | {"nodes": [{"id": "n1", "addr": TEXT}]}
                     nodes      | 503 | {"detail": TEXT}
                     scenario x | 200 | {"state": "failed", "verdict": TEXT, "steps": [{"title": TEXT, "evidence": [TEXT]}]}
-                    status     | 200 | {"nodes": [{"id": "n1", "address": "HERE"}], "version": TEXT, "peers": {"peers": []}, "node": "n1", "synchronised": true, "hints": {"targets": []}, "antiEntropy": {}, "store": {"log": {}}}
+                    status     | 200 | {"nodes": [{"id": "n1", "address": "HERE"}], "version": TEXT, "peers": {"peers": []}, "node": "n1", "synchronised": true, "notReadyBecause": "", "standing": "USUAL", "problems": [], "nodesFileDifference": "", "hints": {"targets": []}, "antiEntropy": {}, "store": {"log": {}}}
                     export     | 400 | {"detail": TEXT}
                     """)
     void theyAreShownAsNumbers(String command, int status, String answer) throws IOException {

@@ -30,12 +30,7 @@ class StatusVersionsTest extends CommandLineFixture {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                NodeProblem.OLD_RELEASE,
-                NodeProblem.REPLACEMENT,
-                NodeProblem.LISTED_ADDRESS,
-                NodeProblem.UNREACHED
-            })
+            strings = {NodeProblem.REPLACEMENT, NodeProblem.LISTED_ADDRESS, NodeProblem.UNREACHED})
     void aProblemThatAnotherMemberCausesIsPrinted(String subject) throws IOException {
         status(
                 "\"problems\": [{\"subject\": \"%s\", \"text\": \"Look at n1.\"}],"
@@ -74,7 +69,8 @@ class StatusVersionsTest extends CommandLineFixture {
                 KeyValueStub n2 = new KeyValueStub(n -> 200)) {
             String answer =
                     """
-                    {%s "nodes": [{"id": "n1", "address": "%s"}, {"id": "n2", "address": "%s"}],
+                    {"notReadyBecause": "", "standing": "USUAL", "problems": [], "nodesFileDifference": "",
+                     %s "nodes": [{"id": "n1", "address": "%s"}, {"id": "n2", "address": "%s"}],
                      "peers": {"peers": []}, "node": "n1", "synchronised": true, "hints": {"targets": []}, "antiEntropy": {}, "store": {"log": {}}}
                     """;
             String first = n1.uri().getAuthority();

@@ -246,16 +246,6 @@ class ManyKeysTest {
     }
 
     @Test
-    void aNodeThatIsTooOldIsNamedAndGetsNoWrite() {
-        proxy.stubFor(
-                WireMock.options(WireMock.anyUrl())
-                        .willReturn(WireMock.ok().withHeader("Allow", "GET, PUT")));
-
-        assertThatThrownBy(() -> store(lines("a", 3))).hasMessageContaining("too old");
-        assertThat(methods()).containsExactly("OPTIONS");
-    }
-
-    @Test
     void aDeletionKeepsWhatWasWrittenAfterItsCount() throws IOException {
         store(lines("cart/old/", 3) + lines("cart/older", 1));
         byte[] prefix = "cart/old/".getBytes(StandardCharsets.UTF_8);

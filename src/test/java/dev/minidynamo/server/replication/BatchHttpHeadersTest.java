@@ -22,24 +22,22 @@ class BatchHttpHeadersTest {
     @Test
     void allFieldsTravelWithThoseThatTheLastReleaseNeeds() throws MalformedMessageException {
         BatchHeader current =
-                DECODED.with(Horizon.LOST, new ClusterId(-2), true, DeadEntryCost.HIGH, true);
+                DECODED.with(Horizon.LOST, new ClusterId(-2), DeadEntryCost.HIGH, true);
         HttpFields.Mutable fields = HttpFields.build();
         BatchHttpHeaders.write(current, fields::add);
         assertThat(BatchHttpHeaders.read(DECODED, fields)).isEqualTo(current);
 
-        assertThat(fields.get("Dynamo-Conditions")).isEqualTo("all");
-        assertThat(BatchHttpHeaders.isTooOld(fields)).isFalse();
-        assertThat(BatchHttpHeaders.isTooOld(fields.remove("Dynamo-Turns"))).isTrue();
+        assertThat(fields.get("Dynamo-Turns")).isEqualTo("true");
     }
 
     @Test
-    void aNodeWithoutAnIdDiffersFromOneThatCannotStoreIt() throws MalformedMessageException {
+    void aNodeWithoutAnIdHasToSaySo() throws MalformedMessageException {
         BatchHeader none =
                 BatchHttpHeaders.read(DECODED, withHorizon().add("Dynamo-Cluster-Id", "none"));
 
         assertThat(none.clusterId()).isNull();
-        assertThat(none.keepsClusterId()).isTrue();
-        assertThat(BatchHttpHeaders.read(DECODED, withHorizon()).keepsClusterId()).isFalse();
+        assertThatThrownBy(() -> BatchHttpHeaders.read(DECODED, withHorizon()))
+                .hasMessage("Dynamo-Cluster-Id is missing");
     }
 
     private static HttpFields.Mutable withHorizon() {

@@ -63,7 +63,7 @@ class HttpTransportTest {
                     byte[] body = exchange.getRequestBody().readAllBytes();
                     byte[] answer = answer(body);
                     exchange.getResponseHeaders().add("Dynamo-Horizon", "0/0");
-                    exchange.getResponseHeaders().add("Dynamo-Turns", "true");
+                    exchange.getResponseHeaders().add("Dynamo-Cluster-Id", "none");
                     exchange.sendResponseHeaders(200, answer.length);
                     exchange.getResponseBody().write(answer);
                     exchange.close();

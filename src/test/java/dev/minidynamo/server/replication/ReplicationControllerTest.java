@@ -239,8 +239,8 @@ class ReplicationControllerTest {
     }
 
     @Test
-    void theBatchOfANodeThatIsTooOldIsNotCarriedOut() throws IOException {
-        Key key = Key.utf8("too old");
+    void aBatchThatNamesNoClusterIsNotCarriedOut() throws IOException {
+        Key key = Key.utf8("no cluster");
         Request write =
                 new Request.Write(
                         key, new Cell.Tombstone(new Version(1, N1, 1)), Request.Cause.CLIENT, null);
@@ -254,7 +254,7 @@ class ReplicationControllerTest {
                 RawHttp.send(
                         second.port(), "POST", "/internal/batch", "Dynamo-Horizon: 0/0\r\n", body);
 
-        assertThat(answer.status()).isEqualTo(426);
+        assertThat(answer.status()).isEqualTo(400);
         assertThat(second.replica.cells).doesNotContainKey(key);
     }
 }

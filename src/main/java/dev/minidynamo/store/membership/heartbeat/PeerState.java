@@ -52,7 +52,6 @@ public final class PeerState {
     private int refusals;
     private long refusedNanos;
     private boolean refusesSecret;
-    private boolean tooOld;
     double roundTripMillis;
     private long changedNanos;
     private long timesDown;
@@ -168,11 +167,6 @@ public final class PeerState {
         return refusesSecret;
     }
 
-    /** Whether the peer's last answer came from a release that is too old. */
-    public boolean isTooOld() {
-        return tooOld;
-    }
-
     /** Says in words why the last failed request has failed; may be empty. */
     public String lastFailureDetail() {
         return lastFailureDetail;
@@ -185,7 +179,6 @@ public final class PeerState {
         failedSinceAnswer = false;
         refusals = 0;
         refusesSecret = false;
-        tooOld = false;
     }
 
     /** Records the answer to a heartbeat. */
@@ -216,7 +209,6 @@ public final class PeerState {
         lastFailure = failed.failure() + (failed.detail().isEmpty() ? "" : ": " + failed.detail());
         lastFailureDetail = failed.detail();
         refusesSecret = failed.equals(Transport.SECRET_REFUSED);
-        tooOld |= failed.equals(Transport.TOO_OLD);
         if (refused && (refusals == 0 || sentNanos - refusedNanos >= 0)) {
             refusals++;
             refusedNanos = nowNanos;

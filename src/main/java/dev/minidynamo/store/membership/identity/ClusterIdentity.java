@@ -29,9 +29,7 @@ import java.util.random.RandomGenerator;
  * <ul>
  *   <li>Its data folder has the id. The id then never changes.
  *   <li>It is the member with the lowest name, and every other member has answered that it has no
- *       id. It then draws a random id, and saves it. This happens at the first start of a cluster,
- *       and at the end of an upgrade from 1.7.0. Until then, no other node could store the id, and
- *       a founder that loses its disk would draw a second one.
+ *       id. It then draws a random id, and saves it.
  *   <li>It adopts the id of the peers that answer, provided that these agree. An adopted id follows
  *       the peers until the node is bound to their cluster. Example: n2 is empty, and n3 runs in
  *       the folder of another cluster for a moment. n2 follows n3, and then follows the real n3.
@@ -55,7 +53,7 @@ public final class ClusterIdentity {
                     + " delete a folder; see docs/emergencies.md.";
 
     /** What the last message of a peer has said about its id. */
-    private record Report(@Nullable ClusterId id, boolean keepsId, long millis) {}
+    private record Report(@Nullable ClusterId id, long millis) {}
 
     private final NodeId self;
     private final Ring ring;
@@ -115,9 +113,7 @@ public final class ClusterIdentity {
     }
 
     public void observeReply(BatchHeader peer) {
-        reports.put(
-                peer.sender(),
-                new Report(peer.clusterId(), peer.keepsClusterId(), clock.monotonicMillis()));
+        reports.put(peer.sender(), new Report(peer.clusterId(), clock.monotonicMillis()));
         if (file.id() == null) {
             update();
         }
@@ -176,10 +172,7 @@ public final class ClusterIdentity {
     }
 
     private boolean awaitsId(NodeId peer) {
-        Report report = reports.get(peer);
-        return report != null
-                && report.keepsId
-                && failureDetector.peer(peer).hasAnsweredHeartbeat();
+        return reports.containsKey(peer) && failureDetector.peer(peer).hasAnsweredHeartbeat();
     }
 
     private List<ClusterId> reportedIds() {
@@ -194,7 +187,7 @@ public final class ClusterIdentity {
 
     /**
      * Returns the reply for the requests of a peer with this id, or null if they may be carried
-     * out. A peer without an id is accepted, because it is new, or runs release 1.7.0.
+     * out. A peer without an id is accepted, because it is new.
      */
     public @Nullable Reply refusalOf(@Nullable ClusterId theirs) {
         if (theirs == null || theirs.equals(id())) {

@@ -17,7 +17,6 @@ import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.store.NodeProblem;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.teaching.simulator.SimDisk;
 import dev.minidynamo.teaching.simulator.SimNode;
 
@@ -91,15 +90,6 @@ class LastingFailuresAreReportedTest {
     private void join() {
         story.startNewcomer(N4);
         story.waitFor(seconds(2));
-    }
-
-    @Test
-    void aMemberThatIsTooOldIsNamedUntilItIsUpgraded() {
-        story.kill(N2);
-        story.waitFor(seconds(1));
-        story.node(N1).failureDetector().observe(story.machine(N2).id, Transport.TOO_OLD, 0);
-
-        reportsUntil(NodeProblem.OLD_RELEASE, () -> story.start(N2));
     }
 
     @Test
