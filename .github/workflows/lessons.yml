@@ -19,8 +19,8 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     concurrency: github-pages
     steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25

@@ -7,7 +7,7 @@ on:
 permissions:
   contents: read
 jobs:
-  # These include the upgrades from all released versions.
+  # These include the upgrade from the last release.
   tests:
     uses: ./.github/workflows/tests.yml
     with:
@@ -19,15 +19,15 @@ jobs:
     strategy:
       matrix:
         include:
-          - { architecture: amd64, runner: ubuntu-24.04 }
-          - { architecture: arm64, runner: ubuntu-24.04-arm }
+          - { architecture: amd64, runner: ubuntu-26.04 }
+          - { architecture: arm64, runner: ubuntu-26.04-arm }
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 30
     permissions:
       contents: read
       packages: write
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - run: .ci/release-kind "$GITHUB_REF_NAME"
       - run: echo "IMAGE=ghcr.io/${GITHUB_REPOSITORY,,}:${GITHUB_REF_NAME#v}-${{ matrix.architecture }}" >>"$GITHUB_ENV"
       - run: docker build --build-arg "VERSION=${GITHUB_REF_NAME#v}" --build-arg "COMMIT=$(git rev-parse HEAD | cut -c 1-8)" --tag "$IMAGE" .
@@ -45,10 +45,10 @@ jobs:
       contents: write
       packages: write
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # for the other tags
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25

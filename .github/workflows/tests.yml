@@ -21,20 +21,17 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: ${{ inputs.thorough && 120 || 60 }}
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the tests of upgrades build released versions from the history
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
           cache: maven
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
-      # The runner has the other programs that the tests need.
-      - if: matrix.part == 'system'
-        run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends libfaketime strace haproxy prometheus zsh
       - run: .ci/run ${{ matrix.part }}
         env:
           THOROUGH: ${{ inputs.thorough }}

@@ -15,12 +15,13 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
           cache: maven
+      - run: .ci/install-programs
       - run: ./mvnw -B -ntp test -Dtest=FreshSeedsTest -Ddynamo.minutes=60
       - name: Real processes under a new schedule of faults
         if: ${{ !cancelled() }}
@@ -29,23 +30,24 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 150
     steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
           cache: maven
+      - run: .ci/install-programs
       - run: ./mvnw -B -ntp verify -DskipUTs -Dgroups=soak -DexcludedGroups=none -DtestTimeout=2h
   distributions:
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
           cache: maven
-      - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends fakeroot
+      - run: .ci/install-programs
       # Only root can install the Debian package.
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/test-dist
