@@ -11,8 +11,7 @@ WORKDIR /src
 # Building an almost empty program downloads the dependencies into a separate layer, which is reused until they change.
 COPY mvnw pom.xml ./
 COPY .mvn/ .mvn/
-RUN mkdir -p src/main/java/dev/minidynamo/cli/launch \
-    && echo 'package dev.minidynamo.cli.launch; class Launcher {}' > src/main/java/dev/minidynamo/cli/launch/Launcher.java \
+RUN mkdir -p src/main/java && echo 'class Empty {}' > src/main/java/Empty.java \
     && sh mvnw --batch-mode -q -Dmaven.test.skip=true -Dexec.skip=true package \
     && rm -rf src target
 

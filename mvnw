@@ -19,7 +19,7 @@
 # ----------------------------------------------------------------------------
 
 # ----------------------------------------------------------------------------
-# Apache Maven Wrapper startup batch script, version 3.3.2, with the changes that .ci/test-mvnw checks
+# Apache Maven Wrapper startup batch script, version 3.3.4
 #
 # Optional ENV vars
 # -----------------
@@ -105,53 +105,17 @@ trim() {
   printf "%s" "${1}" | tr -d '[:space:]'
 }
 
-# "sh mvnw" has no folder in $0, and a link to this script has another one.
-script="$0"
-while [ -h "$script" ]; do
-  link="$(readlink "$script")"
-  case "$link" in /*) script="$link" ;; *) script="$(dirname "$script")/$link" ;; esac
-done
-properties="$(dirname "$script")/.mvn/wrapper/maven-wrapper.properties"
-[ -f "$properties" ] || die "$properties is missing; copy the hidden folder .mvn too."
-
-# If the JDK for the build is the only Java, it runs Maven too. macOS always has a command java, which fails if there is no Java.
-if [ -z "${JAVA_HOME-}" ] && [ -n "${JAVA25_HOME-}" ] && ! java -version >/dev/null 2>&1; then
-  export JAVA_HOME="$JAVA25_HOME"
-fi
-
-# Added to the standard script: the build takes the JDK that the jar will find, and without one it says how to get one.
-# Maven's own search decides if it has been given other toolchains or another Java, or if this Java cannot run the file.
-refuse() {
-  case " $arguments " in *" -t"* | *toolchains* | *" -v "* | *" --version "*) ;; *) [ -f "${HOME-}/.mavenrc" ] || die "$1" ;; esac
-}
-arguments="$*"
-java="${JAVA_HOME:+$JAVA_HOME/bin/}java"
-finder="$(dirname "$script")/src/main/java/dev/minidynamo/process/jvm/JavaInstallations.java"
-if [ -f "$finder" ]; then
-  if jdk="$("$java" -XX:TieredStopAtLevel=1 "$(native_path "$finder")" 2>/dev/null)"; then
-    [ ! -d "$jdk" ] || export JAVA25_HOME="$jdk"
-  elif [ $? = 2 ]; then
-    refuse "$jdk"
-  fi
-fi
-
-# Maven's plugins need Java 17. Instead of an older one, the JDK for the build runs Maven too.
-if "$java" -version 2>&1 | grep -Eq 'version "(9|1[0-6]?)[."-]'; then
-  if [ -d "${JAVA25_HOME-}" ]; then
-    export JAVA_HOME="$JAVA25_HOME"
-  else
-    refuse "Your default Java is too old for the build. Set JAVA_HOME to the folder of a JDK 25 or newer, as from https://adoptium.net."
-  fi
-fi
+scriptDir="$(dirname "$0")"
+scriptName="$(basename "$0")"
 
 # parse distributionUrl and optional distributionSha256Sum, requires .mvn/wrapper/maven-wrapper.properties
-while IFS="=" read -r key value || [ -n "$key" ]; do
+while IFS="=" read -r key value; do
   case "${key-}" in
   distributionUrl) distributionUrl=$(trim "${value-}") ;;
   distributionSha256Sum) distributionSha256Sum=$(trim "${value-}") ;;
   esac
-done <"$properties"
-[ -n "${distributionUrl-}" ] || die "cannot read distributionUrl property in $properties"
+done <"$scriptDir/.mvn/wrapper/maven-wrapper.properties"
+[ -n "${distributionUrl-}" ] || die "cannot read distributionUrl property in $scriptDir/.mvn/wrapper/maven-wrapper.properties"
 
 case "${distributionUrl##*/}" in
 maven-mvnd-*bin.*)
@@ -169,34 +133,34 @@ maven-mvnd-*bin.*)
   distributionUrl="${distributionUrl%-bin.*}-$distributionPlatform.zip"
   ;;
 maven-mvnd-*) MVN_CMD=mvnd.sh _MVNW_REPO_PATTERN=/maven/mvnd/ ;;
-*) MVN_CMD=mvn _MVNW_REPO_PATTERN=/org/apache/maven/ ;;
+*) MVN_CMD="mvn${scriptName#mvnw}" _MVNW_REPO_PATTERN=/org/apache/maven/ ;;
 esac
+
+# Added: an installed Maven 3.10 or newer runs the build, so that it also works where Apache's servers are out of reach.
+if mvn --version 2>/dev/null | grep -Eq 'Apache Maven 3\.[1-9][0-9]'; then
+  exec mvn "$@"
+fi
+
+# Added: MVNW_REPOURL names a Maven repository, which has other paths than Apache's archive.
+[ -z "${MVNW_REPOURL-}" ] || distributionUrl="$(echo "$distributionUrl" | sed 's|.*/\(.*\)/binaries/|apache-maven/\1/|')"
 
 # apply MVNW_REPOURL and calculate MAVEN_HOME
 # maven home pattern: ~/.m2/wrapper/dists/{apache-maven-<version>,maven-mvnd-<version>-<platform>}/<hash>
-# (changed from the standard script: the archive of Apache orders its folders in another way than a repository)
-distributionVersion="${distributionUrl##*/apache-maven-}"
-distributionVersion="${distributionVersion%-bin.zip}"
-[ -z "${MVNW_REPOURL-}" ] || distributionUrl="${MVNW_REPOURL%/}${_MVNW_REPO_PATTERN}apache-maven/$distributionVersion/${distributionUrl##*/}"
+[ -z "${MVNW_REPOURL-}" ] || distributionUrl="$MVNW_REPOURL$_MVNW_REPO_PATTERN${distributionUrl#*"$_MVNW_REPO_PATTERN"}"
 distributionUrlName="${distributionUrl##*/}"
 distributionUrlNameMain="${distributionUrlName%.*}"
 distributionUrlNameMain="${distributionUrlNameMain%-bin}"
-MAVEN_USER_HOME="${MAVEN_USER_HOME:-${HOME:-$(dirname "$script")/target}/.m2}"
+MAVEN_USER_HOME="${MAVEN_USER_HOME:-${HOME}/.m2}"
 MAVEN_HOME="${MAVEN_USER_HOME}/wrapper/dists/${distributionUrlNameMain-}/$(hash_string "$distributionUrl")"
 
 exec_maven() {
   unset MVNW_VERBOSE MVNW_USERNAME MVNW_PASSWORD MVNW_REPOURL || :
-  exec sh "$MAVEN_HOME/bin/$MVN_CMD" "$@" || die "cannot exec $MAVEN_HOME/bin/$MVN_CMD"
+  exec "$MAVEN_HOME/bin/$MVN_CMD" "$@" || die "cannot exec $MAVEN_HOME/bin/$MVN_CMD"
 }
 
 if [ -d "$MAVEN_HOME" ]; then
   verbose "found existing MAVEN_HOME at $MAVEN_HOME"
   exec_maven "$@"
-fi
-
-# Added to the standard script: an installed Maven that is new enough saves the download.
-if command -v mvn >/dev/null && mvn --version 2>/dev/null | grep -Eq 'Apache Maven 3\.[1-9][0-9]'; then
-  exec mvn "$@"
 fi
 
 case "${distributionUrl-}" in
@@ -216,11 +180,18 @@ mkdir -p -- "${MAVEN_HOME%/*}"
 
 # Download and Install Apache Maven
 verbose "Couldn't find MAVEN_HOME, downloading and installing it ..."
+verbose "Downloading from: $distributionUrl"
 verbose "Downloading to: $TMP_DOWNLOAD_DIR/$distributionUrlName"
 
+# select .zip or .tar.gz
+if ! command -v unzip >/dev/null; then
+  distributionUrl="${distributionUrl%.zip}.tar.gz"
+  distributionUrlName="${distributionUrl##*/}"
+fi
+
 # verbose opt
-__MVNW_QUIET_WGET=--quiet __MVNW_QUIET_CURL=--silent __MVNW_QUIET_UNZIP=-q
-[ "${MVNW_VERBOSE-}" != true ] || __MVNW_QUIET_WGET='' __MVNW_QUIET_CURL='' __MVNW_QUIET_UNZIP=''
+__MVNW_QUIET_WGET=--quiet __MVNW_QUIET_CURL=--silent __MVNW_QUIET_UNZIP=-q __MVNW_QUIET_TAR=''
+[ "${MVNW_VERBOSE-}" != true ] || __MVNW_QUIET_WGET='' __MVNW_QUIET_CURL='' __MVNW_QUIET_UNZIP='' __MVNW_QUIET_TAR=v
 
 # normalize http auth
 case "${MVNW_PASSWORD:+has-password}" in
@@ -228,13 +199,12 @@ case "${MVNW_PASSWORD:+has-password}" in
 has-password) [ -n "${MVNW_USERNAME-}" ] || MVNW_USERNAME='' MVNW_PASSWORD='' ;;
 esac
 
-# Changed from the standard script: fetch URL can fail, and is called for several servers.
 if [ -z "${MVNW_USERNAME-}" ] && command -v wget >/dev/null; then
   verbose "Found wget ... using wget"
-  fetch() { wget ${__MVNW_QUIET_WGET:+"$__MVNW_QUIET_WGET"} -T 30 -t 1 "$1" -O "$TMP_DOWNLOAD_DIR/$distributionUrlName"; }
+  wget ${__MVNW_QUIET_WGET:+"$__MVNW_QUIET_WGET"} "$distributionUrl" -O "$TMP_DOWNLOAD_DIR/$distributionUrlName" || die "wget: Failed to fetch $distributionUrl"
 elif [ -z "${MVNW_USERNAME-}" ] && command -v curl >/dev/null; then
   verbose "Found curl ... using curl"
-  fetch() { curl ${__MVNW_QUIET_CURL:+"$__MVNW_QUIET_CURL"} --connect-timeout 30 -f -L -o "$TMP_DOWNLOAD_DIR/$distributionUrlName" "$1"; }
+  curl ${__MVNW_QUIET_CURL:+"$__MVNW_QUIET_CURL"} -f -L -o "$TMP_DOWNLOAD_DIR/$distributionUrlName" "$distributionUrl" || die "curl: Failed to fetch $distributionUrl"
 elif set_java_home; then
   verbose "Falling back to use Java to download"
   javaSource="$TMP_DOWNLOAD_DIR/Downloader.java"
@@ -256,28 +226,9 @@ elif set_java_home; then
   # For Cygwin/MinGW, switch paths to Windows format before running javac and java
   verbose " - Compiling Downloader.java ..."
   "$(native_path "$JAVACCMD")" "$(native_path "$javaSource")" || die "Failed to compile Downloader.java"
-  fetch() {
-    verbose " - Running Downloader.java ..."
-    "$(native_path "$JAVACMD")" -Dsun.net.client.defaultConnectTimeout=30000 -cp "$(native_path "$TMP_DOWNLOAD_DIR")" Downloader "$1" "$(native_path "$targetZip")"
-  }
-else
-  die "Install a JDK 25, and put it on the PATH or set JAVA_HOME."
+  verbose " - Running Downloader.java ..."
+  "$(native_path "$JAVACMD")" -cp "$(native_path "$TMP_DOWNLOAD_DIR")" Downloader "$distributionUrl" "$(native_path "$targetZip")"
 fi
-
-# Apache's archive limits busy addresses, such as that of a classroom. Its download servers do not, but have only current versions.
-urls="$distributionUrl"
-case "$distributionUrl" in
-https://archive.apache.org/dist/*) urls="https://dlcdn.apache.org/${distributionUrl#*/dist/} $distributionUrl" ;;
-esac
-fetch_any() {
-  for url in $urls; do
-    verbose "Downloading from: $url"
-    rm -f -- "$TMP_DOWNLOAD_DIR/$distributionUrlName"
-    if fetch "$url"; then return; fi
-  done
-  return 1
-}
-fetch_any || { sleep 5 && fetch_any; } || die "Failed to fetch $distributionUrl. Install Maven, or set MVNW_REPOURL to a Maven repository that can be reached."
 
 # If specified, validate the SHA-256 sum of the Maven distribution zip file
 if [ -n "${distributionSha256Sum-}" ]; then
@@ -310,11 +261,43 @@ fi
 if command -v unzip >/dev/null; then
   unzip ${__MVNW_QUIET_UNZIP:+"$__MVNW_QUIET_UNZIP"} "$TMP_DOWNLOAD_DIR/$distributionUrlName" -d "$TMP_DOWNLOAD_DIR" || die "failed to unzip"
 else
-  # Only the zip file has a checksum, so the JDK unpacks it.
-  (cd "$TMP_DOWNLOAD_DIR" && "${JAVA_HOME:+$JAVA_HOME/bin/}jar" xf "$distributionUrlName") || die "failed to unpack; install unzip"
+  tar xzf${__MVNW_QUIET_TAR:+"$__MVNW_QUIET_TAR"} "$TMP_DOWNLOAD_DIR/$distributionUrlName" -C "$TMP_DOWNLOAD_DIR" || die "failed to untar"
 fi
-printf %s\\n "$distributionUrl" >"$TMP_DOWNLOAD_DIR/$distributionUrlNameMain/mvnw.url"
-mv -- "$TMP_DOWNLOAD_DIR/$distributionUrlNameMain" "$MAVEN_HOME" || [ -d "$MAVEN_HOME" ] || die "fail to move MAVEN_HOME"
+
+# Find the actual extracted directory name (handles snapshots where filename != directory name)
+actualDistributionDir=""
+
+# First try the expected directory name (for regular distributions)
+if [ -d "$TMP_DOWNLOAD_DIR/$distributionUrlNameMain" ]; then
+  if [ -f "$TMP_DOWNLOAD_DIR/$distributionUrlNameMain/bin/$MVN_CMD" ]; then
+    actualDistributionDir="$distributionUrlNameMain"
+  fi
+fi
+
+# If not found, search for any directory with the Maven executable (for snapshots)
+if [ -z "$actualDistributionDir" ]; then
+  # enable globbing to iterate over items
+  set +f
+  for dir in "$TMP_DOWNLOAD_DIR"/*; do
+    if [ -d "$dir" ]; then
+      if [ -f "$dir/bin/$MVN_CMD" ]; then
+        actualDistributionDir="$(basename "$dir")"
+        break
+      fi
+    fi
+  done
+  set -f
+fi
+
+if [ -z "$actualDistributionDir" ]; then
+  verbose "Contents of $TMP_DOWNLOAD_DIR:"
+  verbose "$(ls -la "$TMP_DOWNLOAD_DIR")"
+  die "Could not find Maven distribution directory in extracted archive"
+fi
+
+verbose "Found extracted Maven distribution directory: $actualDistributionDir"
+printf %s\\n "$distributionUrl" >"$TMP_DOWNLOAD_DIR/$actualDistributionDir/mvnw.url"
+mv -- "$TMP_DOWNLOAD_DIR/$actualDistributionDir" "$MAVEN_HOME" || [ -d "$MAVEN_HOME" ] || die "fail to move MAVEN_HOME"
 
 clean || :
 exec_maven "$@"

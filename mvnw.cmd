@@ -19,7 +19,7 @@
 @REM ----------------------------------------------------------------------------
 
 @REM ----------------------------------------------------------------------------
-@REM Apache Maven Wrapper startup batch script, version 3.3.2
+@REM Apache Maven Wrapper startup batch script, version 3.3.4
 @REM
 @REM Optional ENV vars
 @REM   MVNW_REPOURL - repo url base for downloading maven distribution
@@ -27,68 +27,23 @@
 @REM   MVNW_VERBOSE - true: enable verbose log; others: silence the output
 @REM ----------------------------------------------------------------------------
 
-@REM (added to the standard script: the variables below, such as JAVA_HOME, must not change the caller's own)
-@SETLOCAL
 @IF "%__MVNW_ARG0_NAME__%"=="" (SET __MVNW_ARG0_NAME__=%~nx0)
 @SET __MVNW_CMD__=
 @SET __MVNW_ERROR__=
 @SET __MVNW_PSMODULEP_SAVE=%PSModulePath%
 @SET PSModulePath=
-@REM (changed from the standard script: PowerShell gets the paths as variables, because they may contain an apostrophe)
-@SET "__MVNW_DIR__=%~dp0"
-@SET "__MVNW_FILE__=%~f0"
-@REM (without quotes of its own, which would undo those in the arguments)
-@SET __MVNW_ARGS__=%*
-@FOR /F "usebackq tokens=1* delims==" %%A IN (`powershell -noprofile "& {$scriptDir=$env:__MVNW_DIR__; $script=$env:__MVNW_ARG0_NAME__; icm -ScriptBlock ([Scriptblock]::Create((Get-Content -Raw -LiteralPath $env:__MVNW_FILE__))) -NoNewScope}"`) DO @(
-  IF "%%A"=="MVN_CMD" (set __MVNW_CMD__=%%B) ELSE IF "%%A"=="MVN_JDK" (set JAVA25_HOME=%%B) ELSE IF "%%A"=="MVN_JAVA" (set "JAVA_HOME=%%B") ELSE IF "%%A"=="MVN_ERROR" (set __MVNW_ERROR__=%%B) ELSE IF "%%B"=="" (echo %%A) ELSE (echo %%A=%%B)
+@FOR /F "usebackq tokens=1* delims==" %%A IN (`powershell -noprofile "& {$scriptDir='%~dp0'; $script='%__MVNW_ARG0_NAME__%'; icm -ScriptBlock ([Scriptblock]::Create((Get-Content -Raw '%~f0'))) -NoNewScope}"`) DO @(
+  IF "%%A"=="MVN_CMD" (set __MVNW_CMD__=%%B) ELSE IF "%%B"=="" (echo %%A) ELSE (echo %%A=%%B)
 )
 @SET PSModulePath=%__MVNW_PSMODULEP_SAVE%
 @SET __MVNW_PSMODULEP_SAVE=
 @SET __MVNW_ARG0_NAME__=
-@SET __MVNW_DIR__=
-@SET __MVNW_FILE__=
-@SET __MVNW_ARGS__=
 @SET MVNW_USERNAME=
 @SET MVNW_PASSWORD=
-@IF NOT "%__MVNW_ERROR__%"=="" exit /b 1
-@IF "%__MVNW_CMD__%"=="" (echo Cannot start maven from wrapper >&2 & exit /b 1)
-@REM (changed from the standard script: no block, which a parenthesis in an argument would end)
-@"%__MVNW_CMD__%" %*
+@IF NOT "%__MVNW_CMD__%"=="" ("%__MVNW_CMD__%" %*)
+@echo Cannot start maven from wrapper >&2 && exit /b 1
 @GOTO :EOF
 : end batch / begin powershell #>
-
-# (added to the standard script: the build takes the JDK that the jar will find, and without one it says how to get one)
-# Maven's own search decides if it has been given other toolchains or another Java. Printing its version needs no JDK.
-$leftToMaven = (" $env:__MVNW_ARGS__ " -replace '"','') -cmatch ' -t|toolchains| -v | --version ' -or (Test-Path -LiteralPath "$HOME/mavenrc_pre.cmd")
-# If the JDK for the build is the only Java, it runs Maven too.
-if (!$env:JAVA_HOME -and $env:JAVA25_HOME -and !(Get-Command java -ErrorAction SilentlyContinue)) {
-  Write-Output "MVN_JAVA=$env:JAVA25_HOME"
-  $env:JAVA_HOME = $env:JAVA25_HOME
-}
-$java = if ($env:JAVA_HOME) { "$env:JAVA_HOME/bin/java" } else { "java" }
-try {
-  $jdk = & $java "-XX:TieredStopAtLevel=1" "$scriptDir/src/main/java/dev/minidynamo/process/jvm/JavaInstallations.java" 2>$null
-  if ($LASTEXITCODE -eq 2 -and !$leftToMaven) {
-    Write-Output $jdk "MVN_ERROR=no JDK"
-    exit 1
-  }
-  # Other letters may not survive the code page.
-  if ($LASTEXITCODE -eq 0 -and "$jdk" -cmatch '^[ -~]+$') {
-    Write-Output "MVN_JDK=$jdk"
-    $env:JAVA25_HOME = $jdk
-  }
-  # Maven's plugins need Java 17. Instead of an older one, the JDK for the build runs Maven too.
-  if ("$(& $java -version 2>&1)" -match 'version "(9|1[0-6]?)[."-]') {
-    if ($env:JAVA25_HOME) {
-      Write-Output "MVN_JAVA=$env:JAVA25_HOME"
-    } elseif (!$leftToMaven) {
-      Write-Output "Your default Java is too old for the build. Set JAVA_HOME to the folder of a JDK 25 or newer, as from https://adoptium.net." "MVN_ERROR=old Java"
-      exit 1
-    }
-  }
-} catch {
-  Write-Verbose "Maven searches for the JDK itself"
-}
 
 $ErrorActionPreference = "Stop"
 if ($env:MVNW_VERBOSE -eq "true") {
@@ -96,7 +51,7 @@ if ($env:MVNW_VERBOSE -eq "true") {
 }
 
 # calculate distributionUrl, requires .mvn/wrapper/maven-wrapper.properties
-$distributionUrl = (Get-Content -Raw -LiteralPath "$scriptDir/.mvn/wrapper/maven-wrapper.properties" | ConvertFrom-StringData).distributionUrl
+$distributionUrl = (Get-Content -Raw "$scriptDir/.mvn/wrapper/maven-wrapper.properties" | ConvertFrom-StringData).distributionUrl
 if (!$distributionUrl) {
   Write-Error "cannot read distributionUrl property in $scriptDir/.mvn/wrapper/maven-wrapper.properties"
 }
@@ -115,24 +70,48 @@ switch -wildcard -casesensitive ( $($distributionUrl -replace '^.*/','') ) {
   }
 }
 
+# Added: an installed Maven 3.10 or newer runs the build, so that it also works where Apache's servers are out of reach.
+$installed = Get-Command mvn.cmd -ErrorAction SilentlyContinue
+if ($installed -and (& $installed --version) -match 'Apache Maven 3\.[1-9][0-9]') {
+  Write-Output "MVN_CMD=$($installed.Source)"
+  exit 0
+}
+
+# Added: MVNW_REPOURL names a Maven repository, which has other paths than Apache's archive.
+if ($env:MVNW_REPOURL) {
+  $distributionUrl = $distributionUrl -replace '.*/(.*)/binaries/','apache-maven/$1/'
+}
+
 # apply MVNW_REPOURL and calculate MAVEN_HOME
 # maven home pattern: ~/.m2/wrapper/dists/{apache-maven-<version>,maven-mvnd-<version>-<platform>}/<hash>
 if ($env:MVNW_REPOURL) {
-  # (changed from the standard script: the archive of Apache orders its folders in another way than a repository)
-  $distributionFile = $distributionUrl -replace '^.*/',''
-  $distributionVersion = $distributionFile -replace '^apache-maven-','' -replace '-bin\.zip$',''
-  $distributionUrl = "$($env:MVNW_REPOURL.TrimEnd('/'))/org/apache/maven/apache-maven/$distributionVersion/$distributionFile"
+  $MVNW_REPO_PATTERN = if ($USE_MVND -eq $False) { "/org/apache/maven/" } else { "/maven/mvnd/" }
+  $distributionUrl = "$env:MVNW_REPOURL$MVNW_REPO_PATTERN$($distributionUrl -replace "^.*$MVNW_REPO_PATTERN",'')"
 }
 $distributionUrlName = $distributionUrl -replace '^.*/',''
 $distributionUrlNameMain = $distributionUrlName -replace '\.[^.]*$','' -replace '-bin$',''
-$MAVEN_HOME_PARENT = "$HOME/.m2/wrapper/dists/$distributionUrlNameMain"
+
+$MAVEN_M2_PATH = "$HOME/.m2"
 if ($env:MAVEN_USER_HOME) {
-  $MAVEN_HOME_PARENT = "$env:MAVEN_USER_HOME/wrapper/dists/$distributionUrlNameMain"
+  $MAVEN_M2_PATH = "$env:MAVEN_USER_HOME"
 }
-$MAVEN_HOME_NAME = ([System.Security.Cryptography.MD5]::Create().ComputeHash([byte[]][char[]]$distributionUrl) | ForEach-Object {$_.ToString("x2")}) -join ''
+
+if (-not (Test-Path -Path $MAVEN_M2_PATH)) {
+    New-Item -Path $MAVEN_M2_PATH -ItemType Directory | Out-Null
+}
+
+$MAVEN_WRAPPER_DISTS = $null
+if ((Get-Item $MAVEN_M2_PATH).Target[0] -eq $null) {
+  $MAVEN_WRAPPER_DISTS = "$MAVEN_M2_PATH/wrapper/dists"
+} else {
+  $MAVEN_WRAPPER_DISTS = (Get-Item $MAVEN_M2_PATH).Target[0] + "/wrapper/dists"
+}
+
+$MAVEN_HOME_PARENT = "$MAVEN_WRAPPER_DISTS/$distributionUrlNameMain"
+$MAVEN_HOME_NAME = ([System.Security.Cryptography.SHA256]::Create().ComputeHash([byte[]][char[]]$distributionUrl) | ForEach-Object {$_.ToString("x2")}) -join ''
 $MAVEN_HOME = "$MAVEN_HOME_PARENT/$MAVEN_HOME_NAME"
 
-if (Test-Path -LiteralPath "$MAVEN_HOME" -PathType Container) {
+if (Test-Path -Path "$MAVEN_HOME" -PathType Container) {
   Write-Verbose "found existing MAVEN_HOME at $MAVEN_HOME"
   Write-Output "MVN_CMD=$MAVEN_HOME/bin/$MVN_CMD"
   exit $?
@@ -165,20 +144,10 @@ if ($env:MVNW_USERNAME -and $env:MVNW_PASSWORD) {
   $webclient.Credentials = New-Object System.Net.NetworkCredential($env:MVNW_USERNAME, $env:MVNW_PASSWORD)
 }
 [Net.ServicePointManager]::SecurityProtocol = [Net.SecurityProtocolType]::Tls12
-# (changed from the standard script: Apache's download servers come before its archive, and both are tried twice)
-$urls = @(($distributionUrl -replace '^https://archive\.apache\.org/dist/','https://dlcdn.apache.org/'), $distributionUrl) * 2
-for ($i = 0; $i -lt $urls.Count; $i++) {
-  try {
-    $webclient.DownloadFile($urls[$i], "$TMP_DOWNLOAD_DIR/$distributionUrlName") | Out-Null
-    break
-  } catch {
-    if ($i -eq $urls.Count - 1) { throw }
-    Start-Sleep -Seconds 2
-  }
-}
+$webclient.DownloadFile($distributionUrl, "$TMP_DOWNLOAD_DIR/$distributionUrlName") | Out-Null
 
 # If specified, validate the SHA-256 sum of the Maven distribution zip file
-$distributionSha256Sum = (Get-Content -Raw -LiteralPath "$scriptDir/.mvn/wrapper/maven-wrapper.properties" | ConvertFrom-StringData).distributionSha256Sum
+$distributionSha256Sum = (Get-Content -Raw "$scriptDir/.mvn/wrapper/maven-wrapper.properties" | ConvertFrom-StringData).distributionSha256Sum
 if ($distributionSha256Sum) {
   if ($USE_MVND) {
     Write-Error "Checksum validation is not supported for maven-mvnd. `nPlease disable validation by removing 'distributionSha256Sum' from your maven-wrapper.properties."
@@ -191,11 +160,37 @@ if ($distributionSha256Sum) {
 
 # unzip and move
 Expand-Archive "$TMP_DOWNLOAD_DIR/$distributionUrlName" -DestinationPath "$TMP_DOWNLOAD_DIR" | Out-Null
-Rename-Item -Path "$TMP_DOWNLOAD_DIR/$distributionUrlNameMain" -NewName $MAVEN_HOME_NAME | Out-Null
+
+# Find the actual extracted directory name (handles snapshots where filename != directory name)
+$actualDistributionDir = ""
+
+# First try the expected directory name (for regular distributions)
+$expectedPath = Join-Path "$TMP_DOWNLOAD_DIR" "$distributionUrlNameMain"
+$expectedMvnPath = Join-Path "$expectedPath" "bin/$MVN_CMD"
+if ((Test-Path -Path $expectedPath -PathType Container) -and (Test-Path -Path $expectedMvnPath -PathType Leaf)) {
+  $actualDistributionDir = $distributionUrlNameMain
+}
+
+# If not found, search for any directory with the Maven executable (for snapshots)
+if (!$actualDistributionDir) {
+  Get-ChildItem -Path "$TMP_DOWNLOAD_DIR" -Directory | ForEach-Object {
+    $testPath = Join-Path $_.FullName "bin/$MVN_CMD"
+    if (Test-Path -Path $testPath -PathType Leaf) {
+      $actualDistributionDir = $_.Name
+    }
+  }
+}
+
+if (!$actualDistributionDir) {
+  Write-Error "Could not find Maven distribution directory in extracted archive"
+}
+
+Write-Verbose "Found extracted Maven distribution directory: $actualDistributionDir"
+Rename-Item -Path "$TMP_DOWNLOAD_DIR/$actualDistributionDir" -NewName $MAVEN_HOME_NAME | Out-Null
 try {
   Move-Item -Path "$TMP_DOWNLOAD_DIR/$MAVEN_HOME_NAME" -Destination $MAVEN_HOME_PARENT | Out-Null
 } catch {
-  if (! (Test-Path -LiteralPath "$MAVEN_HOME" -PathType Container)) {
+  if (! (Test-Path -Path "$MAVEN_HOME" -PathType Container)) {
     Write-Error "fail to move MAVEN_HOME"
   }
 } finally {

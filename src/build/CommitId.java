@@ -2,7 +2,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Records the commit from which the program is built. */
+/**
+ * Records the commit from which the program is built. The plugin git-commit-id is not used, because
+ * it names the wrong commit in a Git worktree.
+ */
 class CommitId {
 
     /** Fills in the property {@code build.commit}, unless Maven was given a commit. */

@@ -19,7 +19,6 @@ import com.tngtech.archunit.lang.ArchRule;
 
 import dev.minidynamo.app.inuse.InUseCheck;
 import dev.minidynamo.app.setup.ServerProgram;
-import dev.minidynamo.cli.launch.Launcher;
 import dev.minidynamo.config.NodesFile;
 import dev.minidynamo.store.model.Bytes;
 
@@ -89,7 +88,8 @@ class ArchitectureTest {
 
     @BeforeAll
     static void readTheProduct() {
-        URL classes = Launcher.class.getProtectionDomain().getCodeSource().getLocation();
+        URL classes =
+                MiniDynamoApplication.class.getProtectionDomain().getCodeSource().getLocation();
         product = new ClassFileImporter().importUrl(classes);
     }
 

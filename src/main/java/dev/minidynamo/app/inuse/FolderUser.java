@@ -9,18 +9,15 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
 /**
  * The node that runs with a data folder.
  *
  * @param name null if the folder does not name its node yet
- * @param supervised whether a cluster or an agent has started the node, and would start it again
- * @param program the processes of the command that the user has typed, the outermost first
+ * @param program the process of the command that the user has typed
  */
-record FolderUser(
-        @Nullable String name, long pid, boolean supervised, List<Long> program, State state) {
+record FolderUser(@Nullable String name, long pid, long program, State state) {
 
     /** Whether the program is suspended, as after Ctrl+Z. */
     enum State {
@@ -40,13 +37,9 @@ record FolderUser(
             NodeIdentityFile identity = NodeIdentityFile.read(new ReadOnlyFileDisk(folder));
             Optional<ProcessHandle> supervisor =
                     node.parent().filter(parent -> supervises(parent.info(), node.info()));
-            List<Long> program = withLauncher(supervisor.orElse(node));
+            long program = supervisor.orElse(node).pid();
             return new FolderUser(
-                    identity == null ? null : identity.id(),
-                    node.pid(),
-                    supervisor.isPresent(),
-                    program,
-                    stateOf(program));
+                    identity == null ? null : identity.id(), node.pid(), program, stateOf(program));
         } catch (IOException unreadable) {
             // The error is reported when the folder is opened.
             return null;
@@ -65,25 +58,14 @@ record FolderUser(
                         node.command().isPresent() && node.command().equals(parent.command()));
     }
 
-    /**
-     * Returns the id of a process, preceded by the id of its launcher if it has one. If the default
-     * Java is too old, a launcher runs the program in a second process, and Ctrl+Z suspends both.
-     */
-    private static List<Long> withLauncher(ProcessHandle process) {
-        String commandLine = process.info().commandLine().orElse("");
-        return process.parent()
-                .map(ProcessHandle::pid)
-                .filter(parent -> commandLine.contains("-Dlauncher.pid=" + parent + " "))
-                .map(launcher -> List.of(launcher, process.pid()))
-                .orElse(List.of(process.pid()));
+    /** Whether a cluster or an agent has started the node, and would start it again. */
+    boolean supervised() {
+        return program != pid;
     }
 
-    private static State stateOf(List<Long> processes) {
-        List<Optional<Boolean>> suspended =
-                processes.stream().map(OsProcessOperations::isSuspended).toList();
-        if (suspended.contains(Optional.of(true))) {
-            return State.SUSPENDED;
-        }
-        return suspended.contains(Optional.<Boolean>empty()) ? State.UNKNOWN : State.RUNNING;
+    private static State stateOf(long process) {
+        return OsProcessOperations.isSuspended(process)
+                .map(suspended -> suspended ? State.SUSPENDED : State.RUNNING)
+                .orElse(State.UNKNOWN);
     }
 }

@@ -88,18 +88,16 @@ record InUseAdvice(OperatingSystem system) {
     }
 
     private static String processesOf(FolderUser user) {
-        long outermost = user.program().getFirst();
-        String starter = user.supervised() ? ", a part of the program in" : ", started by";
         return "process "
                 + user.pid()
-                + (outermost == user.pid() ? "" : starter + " process " + outermost);
+                + (user.supervised() ? ", a part of the program in process " + user.program() : "");
     }
 
     private static String programOf(FolderUser user) {
         String name = Objects.requireNonNullElse(user.name(), "a node");
         return (user.supervised() ? "a cluster or agent" : name)
                 + " (process "
-                + user.program().getFirst()
+                + user.program()
                 + ")";
     }
 
@@ -130,7 +128,7 @@ record InUseAdvice(OperatingSystem system) {
 
     private static String pids(List<FolderUser> users, String separator) {
         return users.stream()
-                .flatMap(user -> user.program().stream())
+                .map(FolderUser::program)
                 .distinct()
                 .map(String::valueOf)
                 .collect(Collectors.joining(separator));

@@ -50,6 +50,9 @@ public final class NodeProcessLauncher {
 
     private boolean listening;
 
+    /** Whether each node has been started once. */
+    private volatile boolean launched;
+
     public NodeProcessLauncher(Settings settings, ClusterConfig cluster) {
         this.settings = settings;
         this.nameWidth =
@@ -85,6 +88,7 @@ public final class NodeProcessLauncher {
         started.onEvent(this::print);
         beans.getBean(ServerProcess.class).atExit(started::close);
         started.start();
+        launched = true;
         return started;
     }
 
@@ -93,9 +97,13 @@ public final class NodeProcessLauncher {
         ThreadLimit.noticeInOutput(line);
     }
 
+    /** The first nodes share one command, because building it checks the large class cache. */
     private NodeStarter childProcessStarter() {
-        return new ChildProcessStarter(
-                arguments -> NodeCommandLine.ofThisProgram(settings.heap(), arguments));
+        String heap = settings.heap();
+        List<String> first = NodeCommandLine.ofRunningVersion(heap);
+        return new ChildProcessStarter(arguments ->
+                NodeCommandLine.withArguments(
+                        launched ? NodeCommandLine.ofInstalledVersion(heap) : first, arguments));
     }
 
     private synchronized void print(NodeProcessEvent event) {

@@ -26,12 +26,6 @@ import java.util.List;
  */
 public final class ArgumentCharsetDecoder {
 
-    /**
-     * The name of the system property with the process id of the launcher. The launcher has its own
-     * copy of this constant, because it is compiled separately, for an older Java.
-     */
-    private static final String LAUNCHER_PID = "launcher.pid";
-
     private static final char REPLACEMENT_CHARACTER = '\uFFFD';
 
     private ArgumentCharsetDecoder() {}
@@ -90,11 +84,10 @@ public final class ArgumentCharsetDecoder {
         return text.replace(REPLACEMENT_CHARACTER, '?');
     }
 
-    /** Returns the command line of this process, or of its launcher; empty if it is unknown. */
+    /** Returns the command line of this process; empty if it is unknown. */
     private static List<String> commandLine() {
-        String process = System.getProperty(LAUNCHER_PID, "self");
         try {
-            byte[] line = Files.readAllBytes(Path.of("/proc", process, "cmdline"));
+            byte[] line = Files.readAllBytes(Path.of("/proc/self/cmdline"));
             String[] parts = new String(line, StandardCharsets.ISO_8859_1).split("\0", -1);
             return List.of(parts).subList(0, parts.length - 1);
         } catch (IOException e) {

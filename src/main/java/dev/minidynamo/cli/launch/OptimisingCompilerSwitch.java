@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 import javax.management.JMException;
+import javax.management.MBeanServer;
 import javax.management.ObjectName;
 
 /**
@@ -29,15 +30,15 @@ public final class OptimisingCompilerSwitch {
             return; // the image and spring-boot:run have switched it off already
         }
         try {
+            MBeanServer server = ManagementFactory.getPlatformMBeanServer();
             Path directive = Files.createTempFile("mini-dynamo-", ".json");
             try {
                 Files.writeString(directive, "[{match: \"*.*\", c2: {Exclude: true}}]");
-                ManagementFactory.getPlatformMBeanServer()
-                        .invoke(
-                                new ObjectName("com.sun.management:type=DiagnosticCommand"),
-                                "compilerDirectivesAdd",
-                                new Object[] {new String[] {"\"" + directive + "\""}},
-                                new String[] {String[].class.getName()});
+                server.invoke(
+                        new ObjectName("com.sun.management:type=DiagnosticCommand"),
+                        "compilerDirectivesAdd",
+                        new Object[] {new String[] {"\"" + directive + "\""}},
+                        new String[] {String[].class.getName()});
             } finally {
                 Files.delete(directive);
             }

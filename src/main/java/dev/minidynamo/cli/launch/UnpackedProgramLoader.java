@@ -8,6 +8,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.Properties;
 import java.util.jar.JarFile;
 
 /**
@@ -22,6 +23,7 @@ public final class UnpackedProgramLoader {
     private UnpackedProgramLoader() {}
 
     public static void main(String[] args) throws ReflectiveOperationException, IOException {
+        chooseLaunchMechanism(System.getProperties());
         ClassLoader classes = UnpackedProgramLoader.class.getClassLoader();
         if (ProcessKind.of(args).isServer()) {
             Path jar = UnpackedProgramCache.unpackedJar(ProgramClassPath.current());
@@ -32,9 +34,24 @@ public final class UnpackedProgramLoader {
             keepJarsOpen(classes);
         }
         Thread.currentThread().setContextClassLoader(classes);
-        Class.forName(ProgramClassPath.APPLICATION, true, classes)
-                .getMethod("main", String[].class)
+        Class.forName(ProgramClassPath.MAIN_COMMAND, true, classes)
+                .getMethod("run", String[].class)
                 .invoke(null, (Object) args);
+    }
+
+    /**
+     * Lets Java start processes without the helper program in its own folder. After an update of
+     * Java, that helper refuses to work for a process that still runs (JDK-8325621), and an agent
+     * could no longer restart its node. On macOS, the helper stays, because children that are
+     * started without it can crash.
+     *
+     * <p>Java reads this property at the first call of {@link System#getenv}, so nothing may read
+     * the environment before.
+     */
+    static void chooseLaunchMechanism(Properties system) {
+        if ("Linux".equals(system.getProperty("os.name"))) {
+            system.putIfAbsent("jdk.lang.Process.launchMechanism", "FORK");
+        }
     }
 
     /** Makes the unpacked jar the class path of this process, and returns its class loader. */

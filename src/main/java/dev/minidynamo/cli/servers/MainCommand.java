@@ -96,7 +96,11 @@ public final class MainCommand extends AbstractServerCommand {
             prepareServer();
         }
         if (kind == ProcessKind.SUPERVISOR) {
-            OptimisingCompilerSwitch.disable();
+            // The switch starts Java's management server, for which the nodes should not wait.
+            Thread.ofPlatform()
+                    .name("compiler-switch")
+                    .daemon()
+                    .start(OptimisingCompilerSwitch::disable);
         }
         int status = execute(args);
         if (status != RUNNING) {
@@ -122,8 +126,8 @@ public final class MainCommand extends AbstractServerCommand {
     /** Runs a command and returns its exit status, or {@link #RUNNING} if it is a server. */
     private static int execute(String... args) {
         try {
-            return commandLine(args)
-                    .execute(CommandLineFlags.normalise(ArgumentCharsetDecoder.typed(args)));
+            String[] words = CommandLineFlags.normalise(ArgumentCharsetDecoder.typed(args));
+            return commandLine(words).execute(words);
         } catch (CommandException e) {
             return CommandErrorPrinter.print(e, ArgumentCharsetDecoder.writer(System.err));
         }
@@ -167,13 +171,15 @@ public final class MainCommand extends AbstractServerCommand {
     }
 
     /**
-     * Returns only the command that the first argument names, because Picocli takes long to read
-     * the options of all. The help, error messages and the completion script need all.
+     * Returns only the commands that the arguments can name, because Picocli takes long to read the
+     * options of all. The help, error messages and the completion script need all.
      */
     private static List<Class<?>> commandsFor(String... args) {
+        if (Stream.of(args).allMatch(word -> word.startsWith("--") && !word.startsWith("--help"))) {
+            return List.of();
+        }
         for (Class<?> command : COMMANDS) {
-            if (args.length > 0
-                    && args[0].equals(command.getAnnotation(Command.class).name())
+            if (args[0].equals(command.getAnnotation(Command.class).name())
                     && command != AutoComplete.GenerateCompletion.class) {
                 return List.of(command);
             }

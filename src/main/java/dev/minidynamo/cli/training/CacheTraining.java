@@ -1,6 +1,6 @@
 package dev.minidynamo.cli.training;
 
-import dev.minidynamo.cli.launch.Launcher;
+import dev.minidynamo.cli.launch.UnpackedProgramLoader;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -41,8 +41,8 @@ public final class CacheTraining {
     private CacheTraining() {}
 
     /**
-     * Runs the training. The argument is the content of the cache: {@code CLASSES} or {@code
-     * PROFILES}.
+     * Runs the training. The arguments are the content of the cache, {@code CLASSES} or {@code
+     * PROFILES}, and the id of the process that waits for the training.
      */
     public static void main(String[] args) throws Exception {
         // Halts after a failure, because the threads of the servers would keep the process alive.
@@ -51,6 +51,8 @@ public final class CacheTraining {
                     failure.printStackTrace();
                     Runtime.getRuntime().halt(1);
                 });
+        // A parent that is killed cannot end the training.
+        Thread.ofPlatform().name("parent").daemon().start(() -> haltAfter(Long.parseLong(args[1])));
         List<Integer> ports = freePorts(NODES + 1);
         String nodes =
                 """
@@ -62,7 +64,7 @@ public final class CacheTraining {
                         .formatted(HOST, ports.get(0), ports.get(1), ports.get(2));
         Files.writeString(Path.of("nodes.json"), nodes);
         for (int node = 1; node <= NODES; node++) {
-            Launcher.main(new String[] {"--id=n" + node, "--fault-injection"});
+            UnpackedProgramLoader.main(new String[] {"--id=n" + node, "--fault-injection"});
         }
         if (args[0].equals("PROFILES")) {
             runClients(ports, CLIENTS, ROUNDS);
@@ -73,12 +75,17 @@ public final class CacheTraining {
         System.exit(0); // Java writes its observations at the exit
     }
 
+    private static void haltAfter(long pid) {
+        ProcessHandle.of(pid).ifPresent(process -> process.onExit().join());
+        Runtime.getRuntime().halt(1);
+    }
+
     /**
      * Runs a dashboard too, because in the container image, dashboards and agents also use the
      * cache.
      */
     private static void runDashboard(int port) throws Exception {
-        Launcher.main(new String[] {"console", "--listen=" + HOST + ":" + port});
+        UnpackedProgramLoader.main(new String[] {"console", "--listen=" + HOST + ":" + port});
         try (TrainingClient browser = new TrainingClient(port, "browser")) {
             browser.visit(
                     "/?key=shared0", "/css/base.css", "/events/state", "/keys", "/kv/missing");

@@ -186,10 +186,11 @@ public final class ClassCacheBuilder {
         Path folder = Files.createDirectory(cache.file().resolveSibling("training"));
         try {
             String jar = cache.jar().toString();
+            String pid = String.valueOf(ProcessHandle.current().pid());
             run(
                     "Step 1 of 2: a temporary cluster serves requests",
                     folder,
-                    List.of("-XX:AOTMode=record", "-cp", jar, TRAINING, content.name()));
+                    List.of("-XX:AOTMode=record", "-cp", jar, TRAINING, content.name(), pid));
             run(
                     "Step 2 of 2: Java assembles the cache",
                     folder,
@@ -205,7 +206,6 @@ public final class ClassCacheBuilder {
         List<String> all = new ArrayList<>(FOR_ANY_PROCESSOR);
         all.add("-XX:AOTConfiguration=observations");
         all.add("-Djava.io.tmpdir=" + folder);
-        all.add("-Dlauncher.pid=" + ProcessHandle.current().pid()); // see Launcher.endAfter
         all.addAll(content == Content.PROFILES ? FOR_PROFILES : FOR_CLASSES);
         all.addAll(arguments);
         Path log = folder.resolve("log");

@@ -21,7 +21,7 @@ final class InheritedSystemProperties {
     private static final Pattern NOT_INHERITED =
             Pattern.compile(
                     "-D(server\\.|management\\.server\\.|com\\.sun\\.management\\.|java\\.class\\.path"
-                        + "|sun\\.java\\.|jpackage\\.|launcher\\.pid|original-class-path)");
+                        + "|sun\\.java\\.|jpackage\\.|original-class-path)");
 
     private final String lines;
     private @Nullable Path file;

@@ -23,14 +23,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/**
- * Builds the command that runs this program as a child process.
- *
- * <p>The command uses the Java installation of this process, not the {@code java} on the {@code
- * PATH}. That one could be too old. {@code Launcher} would then start the node as another process,
- * and this process would control only the launcher.
- */
+/** Builds the command that runs this program as a child process. */
 public final class NodeCommandLine {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeCommandLine.class);
@@ -66,7 +61,33 @@ public final class NodeCommandLine {
 
     private NodeCommandLine() {}
 
-    public static List<String> ofThisProgram(@Nullable String givenHeap, List<String> arguments) {
+    /**
+     * Returns the command, without a node's arguments, for the version of the program that this
+     * process runs. That version has been checked when this process started.
+     */
+    public static List<String> ofRunningVersion(@Nullable String heap) {
+        String original = ProgramClassPath.original();
+        String own = ProgramClassPath.current();
+        return command(
+                heap,
+                own.equals(original) ? program(original, own) : unpacked(original, Path.of(own)));
+    }
+
+    /**
+     * Returns the command, without a node's arguments, for the version that is installed now. A
+     * build or an upgrade may have replaced the version that this process runs.
+     */
+    public static List<String> ofInstalledVersion(@Nullable String heap) {
+        return command(heap, program(ProgramClassPath.original(), ProgramClassPath.current()));
+    }
+
+    /** Appends a node's arguments to a command. */
+    public static List<String> withArguments(List<String> command, List<String> arguments) {
+        return Stream.concat(command.stream(), quoted(arguments, OperatingSystem.CURRENT).stream())
+                .toList();
+    }
+
+    private static List<String> command(@Nullable String givenHeap, List<String> program) {
         String heap = givenHeap == null ? heapOn(machineBytes()) : givenHeap;
         List<String> command = new ArrayList<>();
         command.add(java());
@@ -75,8 +96,7 @@ public final class NodeCommandLine {
         OPTIONS.stream()
                 .filter(option -> INHERITED.matcher(option).lookingAt())
                 .forEach(command::add);
-        command.addAll(program(ProgramClassPath.original(), ProgramClassPath.current()));
-        command.addAll(quoted(arguments, OperatingSystem.CURRENT));
+        command.addAll(program);
         return command;
     }
 
@@ -102,16 +122,10 @@ public final class NodeCommandLine {
         return OPTIONS.stream().anyMatch(option -> option.startsWith("-XX:AOTCache="));
     }
 
-    /**
-     * Returns the Java of this process. If an update has removed it, returns another installed Java
-     * that is new enough.
-     */
+    /** Returns the Java of this process, or the one on the PATH if an update has removed it. */
     static String java() {
-        Path home = Path.of(System.getProperty("java.home"));
-        if (!Files.isDirectory(home.resolve("bin"))) {
-            home = JavaInstallations.firstNewEnough(JavaInstallations.all()).orElse(home);
-        }
-        return home.resolve("bin").resolve("java").toString();
+        Path bin = Path.of(System.getProperty("java.home"), "bin");
+        return Files.isDirectory(bin) ? bin.resolve("java").toString() : "java";
     }
 
     /**
@@ -146,6 +160,10 @@ public final class NodeCommandLine {
                     "The program is incomplete, as after a failed build, or cannot be"
                             + " unpacked. The node starts from the last complete one.");
         }
+        return unpacked(original, jar);
+    }
+
+    private static List<String> unpacked(String original, Path jar) {
         LAST_COMPLETE.put(original, jar);
         UnpackedProgramCache.keep(jar);
         List<String> options = new ArrayList<>(JvmClassCache.bestOptions(jar));

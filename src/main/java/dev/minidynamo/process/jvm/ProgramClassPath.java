@@ -18,7 +18,7 @@ public final class ProgramClassPath {
     static final String LOADER = "dev.minidynamo.cli.launch.UnpackedProgramLoader";
 
     /** The class that the loader calls. */
-    public static final String APPLICATION = "dev.minidynamo.MiniDynamoApplication";
+    public static final String MAIN_COMMAND = "dev.minidynamo.cli.servers.MainCommand";
 
     private static final String CLASS_PATH = "java.class.path";
 

@@ -185,7 +185,7 @@ final class ProgramUnpacker implements Closeable {
 
     /** Whether the classes that start the program are there. A build deletes them first. */
     boolean hasMainClasses() {
-        return Stream.of(ProgramClassPath.LOADER, ProgramClassPath.APPLICATION)
+        return Stream.of(ProgramClassPath.LOADER, ProgramClassPath.MAIN_COMMAND)
                 .allMatch(name -> classes.containsKey(name.replace('.', '/') + ".class"));
     }
 

@@ -28,17 +28,17 @@ class InUseAdviceTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "LINUX|RUNNING|in its terminal, or run: kill 6 7",
-                "LINUX|SUSPENDED|type fg in its terminal. To stop it, run: kill -CONT 6 7; kill 6"
-                        + " 7",
-                "MACOS|UNKNOWN|type fg first), or run: kill -CONT 6 7; kill 6 7",
-                "WINDOWS|UNKNOWN|in its terminal, or run: taskkill /F /PID 6 /PID 7"
+                "LINUX|RUNNING|in its terminal, or run: kill 6",
+                "LINUX|SUSPENDED|type fg in its terminal. To stop it, run: kill -CONT 6; kill 6",
+                "MACOS|UNKNOWN|type fg first), or run: kill -CONT 6; kill 6",
+                "WINDOWS|UNKNOWN|in its terminal, or run: taskkill /F /PID 6"
             })
     void theWayToStopANodeFitsTheSystem(OperatingSystem system, State state, String end) {
-        FolderUser launched = new FolderUser("n1", 7, false, List.of(6L, 7L), state);
+        FolderUser supervised = new FolderUser("n1", 7, 6, state);
 
-        assertThat(new InUseAdvice(system).nodeRuns("n1", launched))
-                .startsWith("n1 is already running (process 7, started by process 6). ")
+        assertThat(new InUseAdvice(system).nodeRuns("n1", supervised))
+                .startsWith(
+                        "n1 is already running (process 7, a part of the program in process 6). ")
                 .endsWith(end);
     }
 
@@ -70,9 +70,9 @@ class InUseAdviceTest {
 
     @Test
     void aSupervisorIsStoppedInsteadOfItsNodesAndEachProgramIsNamedOnce() {
-        FolderUser n1 = new FolderUser("n1", 11, true, List.of(10L), State.RUNNING);
-        FolderUser n2 = new FolderUser("n2", 12, true, List.of(10L), State.RUNNING);
-        FolderUser n4 = new FolderUser("n4", 20, false, List.of(20L), State.RUNNING);
+        FolderUser n1 = new FolderUser("n1", 11, 10, State.RUNNING);
+        FolderUser n2 = new FolderUser("n2", 12, 10, State.RUNNING);
+        FolderUser n4 = new FolderUser("n4", 20, 20, State.RUNNING);
 
         assertThat(LINUX.nodeRuns("n1", n1)).contains("process 11").endsWith(": kill 10");
         assertThat(LINUX.clusterRuns(Path.of("data"), List.of(n1, n2, n4)))

@@ -13,7 +13,7 @@ class ProcessKindTest {
 
     @Test
     void exactlyTheCommandsThatStartServersRunFromACopy() {
-        MainCommand.commandLine()
+        MainCommand.commandLine("--help")
                 .getSubcommands()
                 .forEach((name, command) ->
                         assertThat(ProcessKind.of(name, "--json").isServer())

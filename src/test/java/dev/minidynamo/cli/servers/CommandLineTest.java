@@ -221,6 +221,7 @@ class CommandLineTest extends CommandLineFixture {
         assertThat(MainCommand.commandLine("get", "put").getSubcommands())
                 .containsKey("get")
                 .doesNotContainKeys("put", "agent");
+        assertThat(MainCommand.commandLine("--id=n1").getSubcommands()).isEmpty();
     }
 
     @Test

@@ -43,7 +43,10 @@ class ManualTest {
      */
     private static void parse(String... arguments) {
         CommandLine command =
-                MainCommand.commandLine().parseArgs(arguments).asCommandLineList().getLast();
+                MainCommand.commandLine("--help")
+                        .parseArgs(arguments)
+                        .asCommandLineList()
+                        .getLast();
         CommandLineFlags.of(command.getCommandSpec(), command.getUnmatchedArguments());
     }
 
@@ -82,7 +85,7 @@ class ManualTest {
                         .getFirst();
 
         ParseResult parsed =
-                MainCommand.commandLine().parseArgs(start.group(2).split(" ")).subcommand();
+                MainCommand.commandLine("--help").parseArgs(start.group(2).split(" ")).subcommand();
 
         assertThat(parsed.commandSpec().name()).isEqualTo(command);
         assertThat(parsed.unmatched()).isEmpty();

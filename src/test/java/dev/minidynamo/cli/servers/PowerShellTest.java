@@ -12,18 +12,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.util.DigestUtils;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -113,77 +108,6 @@ class PowerShellTest {
                         + "<{\"name\":\"Ann Lee\"}>");
 
         assertThat(inPowerShell(commands)).containsExactlyElementsOf(expected);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "17.0.2, 0, test, MVN_JDK=answer MVN_CMD",
-        "17.0.2, 2, test -V, answer MVN_ERROR=no JDK",
-        "17.0.2, 2, --version, MVN_CMD",
-        "17.0.2, 2, -t my.xml test, MVN_CMD",
-        "11.0.2, 0, test, MVN_JDK=answer MVN_JAVA=answer MVN_CMD",
-        "1.8.0_402, 1, test, Your default Java is too old .* MVN_ERROR=old Java"
-    })
-    void theWrapperForWindowsWorksInAnyFolderAndChoosesItsJava(
-            String version, int statusOfSearch, String arguments, String expected)
-            throws IOException {
-        Path project = folder.resolve("O'Brien [1] $x");
-        Files.createDirectories(project.resolve(".mvn/wrapper"));
-        Path wrapper = Files.copy(Path.of("mvnw.cmd"), project.resolve("mvnw.cmd"));
-        Files.writeString(
-                project.resolve(".mvn/wrapper/maven-wrapper.properties"),
-                "distributionUrl=m-bin.zip");
-        String hash = DigestUtils.md5DigestAsHex("m-bin.zip".getBytes(StandardCharsets.UTF_8));
-        Path maven = Files.createDirectories(project.resolve("wrapper/dists/m/" + hash));
-        Files.writeString(
-                folder.resolve("java"),
-                """
-                #!/bin/sh
-                [ "$1" != -version ] || { echo 'openjdk version "%s"' >&2; exit; }
-                echo answer
-                exit %d
-                """
-                        .formatted(version, statusOfSearch));
-        UnaryOperator<String> expanded =
-                text -> text.replace("%~dp0", project + "/").replace("%~f0", wrapper.toString());
-        // Does what the batch part of mvnw.cmd does: sets its variables, and runs its command.
-        List<String> commands = new ArrayList<>();
-        commands.add("$env:JAVA25_HOME = ''");
-        commands.add(
-                "$env:JAVA_HOME = $env:MVNW_REPOURL = ''; $env:__MVNW_ARG0_NAME__ = 'mvnw.cmd'");
-        commands.add("$env:MAVEN_USER_HOME = " + WINDOWS.quoted(project.toString()));
-        assertThat(found("@SET (\\w+)=%\\*", wrapper)).containsExactly("__MVNW_ARGS__");
-        commands.add("$env:__MVNW_ARGS__ = '" + arguments + "'");
-        found("@SET \"(\\w+=.*)\"", wrapper)
-                .map(line -> expanded.apply(line).split("=", 2))
-                .forEach(set -> commands.add("$env:" + set[0] + " = " + WINDOWS.quoted(set[1])));
-        found("`powershell -noprofile \"(.*)\"`", wrapper).map(expanded).forEach(commands::add);
-        // Like the batch part of mvnw.cmd, the test reads only the output of the script.
-        Files.write(folder.resolve("batch.ps1"), commands);
-
-        assertThat(String.join(" ", inPowerShell(List.of("./batch.ps1", "exit 0"))))
-                .matches(
-                        expected.replace(
-                                "MVN_CMD", Pattern.quote("MVN_CMD=" + maven + "/bin/mvn.cmd")));
-    }
-
-    /**
-     * cmd.exe inserts the arguments before it parses a block, so the closing parenthesis in an
-     * argument such as {@code interval(100ms)} would end the block.
-     */
-    @Test
-    void theWrapperForWindowsUsesItsArgumentsOutsideOfBlocks() throws IOException {
-        assertThat(found("(.*%\\*.*)", Path.of("mvnw.cmd")))
-                .isNotEmpty()
-                .allSatisfy(line -> assertThat(line).startsWith("@").doesNotContain("("));
-    }
-
-    /** Otherwise a variable such as {@code JAVA_HOME} would stay changed in the user's cmd.exe. */
-    @Test
-    void theWrapperForWindowsSetsOnlyLocalVariables() throws IOException {
-        assertThat(found("(?m)^(@(?!REM).*)", Path.of("mvnw.cmd")))
-                .startsWith("@SETLOCAL")
-                .noneMatch(line -> line.contains("ENDLOCAL"));
     }
 
     private static List<String> blocks(String languages, Path page) throws IOException {

@@ -49,7 +49,7 @@ import java.util.stream.Stream;
 @Tag("slow")
 class SettingSourcesTest {
 
-    private static final CommandLine PROGRAM = MainCommand.commandLine();
+    private static final CommandLine PROGRAM = MainCommand.commandLine("--help");
 
     private static final String NODES =
             """

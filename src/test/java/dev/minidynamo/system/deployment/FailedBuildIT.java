@@ -69,7 +69,7 @@ class FailedBuildIT {
         String nodes = new ClusterPlan(1).nodesJson(Map.of("n1", ports.getLast()));
         return RealProcess.start(
                 ClusterPlan.JVM_FLAGS,
-                List.of("@" + argumentFile, "dev.minidynamo.cli.launch.Launcher"),
+                List.of("@" + argumentFile, "dev.minidynamo.MiniDynamoApplication"),
                 List.of(
                         "--config=" + Files.writeString(folder.resolve("nodes.json"), nodes),
                         "--data-dir=" + folder.resolve("data"),

@@ -68,7 +68,7 @@ class UpdatedJavaIT {
         command.addAll(List.of("-jar", RealProcess.jar().toString()));
         command.addAll(List.of("agent", "--node=n1", "--start-cache=false"));
         ProcessBuilder builder = RealProcess.builder(command).directory(folder.toFile());
-        builder.environment().put("JAVA25_HOME", otherJava);
+        builder.environment().put("PATH", otherJava + "/bin:" + System.getenv("PATH"));
         return builder.redirectErrorStream(true)
                 .redirectOutput(folder.resolve("log").toFile())
                 .start();

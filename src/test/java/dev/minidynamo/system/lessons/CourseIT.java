@@ -40,13 +40,6 @@ class CourseIT {
     private record Result(int status, String output) {}
 
     @Test
-    void theCommandIsWrittenForJava17() {
-        String[] arguments = {"--release", "17", "-d", folder.toString(), "course/Grade.java"};
-
-        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
-    }
-
-    @Test
     void withoutAFileItGradesMyNode() throws IOException {
         assertThat(grade("--step=1").output).contains("Step 1: Ring");
     }

@@ -85,7 +85,7 @@ public final class RealCluster implements AutoCloseable {
 
     /**
      * A cluster of this many processes, n1, n2 and so on. It is for tests of durability, signals,
-     * heaps, clocks, the launcher and upgrades.
+     * heaps, clocks, the start and upgrades.
      */
     public static ClusterPlan of(int nodes) {
         return new ClusterPlan(nodes);
