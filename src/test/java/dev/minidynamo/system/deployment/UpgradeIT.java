@@ -2,6 +2,7 @@ package dev.minidynamo.system.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.api.BuildVersion;
 import dev.minidynamo.store.storage.state.ClusterIdFile;
 import dev.minidynamo.system.support.ClusterPlan;
 import dev.minidynamo.system.support.KeysWrittenOnce;
@@ -13,11 +14,13 @@ import dev.minidynamo.system.support.ReleasedJar;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,44 +49,67 @@ class UpgradeIT {
     void aClusterIsUpgradedNodeByNodeAndLosesNothing() throws Exception {
         ClusterPlan plan = RealCluster.of(3).jar(ReleasedJar.get());
         try (RealCluster cluster = plan.flags("--mode=strict").start()) {
-            KeysWrittenOnce keys = new KeysWrittenOnce(cluster);
-            Set<String> failed = new ConcurrentSkipListSet<>();
-            AtomicInteger next = new AtomicInteger();
-            CompletableFuture<Void> load =
-                    CompletableFuture.runAsync(
-                            () -> write(keys, next, failed), Thread::startVirtualThread);
-            awaitMore(cluster, keys, WRITTEN_BEFORE);
-            for (String node : cluster.ids()) {
-                assertThat(cluster.folder().resolve("data/n1/" + ClusterIdFile.NAME))
-                        .as("an id before all nodes can store it")
-                        .doesNotExist();
-                away = node;
-                cluster.upgradeAtNextStart();
-                cluster.beginRestart(node);
-                cluster.awaitReady(node);
-                away = "";
-                command(
-                        cluster,
-                        RealProcess.jar(),
-                        "status",
-                        "--wait=60",
-                        "--url=" + cluster.url("n3"));
-                awaitMore(cluster, keys, WRITTEN_BETWEEN);
-            }
-            over = true;
-            load.join();
-            assertThat(failed).as("refused by nodes that ran").isEmpty();
-            keys.areAllThere();
+            cluster.upgradeAtNextStart();
+            KeysWrittenOnce keys = restartEachNodeUnderLoad(cluster);
 
-            Path data = cluster.folder().resolve("data");
-            for (String node : cluster.ids()) {
-                assertThat(data.resolve(node).resolve(ClusterIdFile.NAME))
-                        .hasSameBinaryContentAs(data.resolve("n1").resolve(ClusterIdFile.NAME));
-            }
             cluster.ids().forEach(cluster::kill);
             cluster.startAll();
             keys.areAllThere();
         }
+    }
+
+    @Test
+    void aDashboardOfTheLastReleaseRestartsItsNodesFromTheNewJar(@TempDir Path folder)
+            throws Exception {
+        Path jar = Files.copy(ReleasedJar.get(), folder.resolve("mini-dynamo.jar"));
+        ClusterPlan plan = RealCluster.of(3).jar(jar);
+        try (RealCluster cluster = plan.flags("--mode=strict").startWithDashboard()) {
+            Path next = Files.copy(RealProcess.jar(), folder.resolve("next.jar"));
+            Files.move(next, jar, StandardCopyOption.ATOMIC_MOVE);
+
+            restartEachNodeUnderLoad(cluster);
+        }
+    }
+
+    private KeysWrittenOnce restartEachNodeUnderLoad(RealCluster cluster) throws Exception {
+        String today = BuildVersion.ofThisProgram().number();
+        Path data = cluster.folder().resolve("data");
+        byte[] id = Files.readAllBytes(data.resolve("n1").resolve(ClusterIdFile.NAME));
+        KeysWrittenOnce keys = new KeysWrittenOnce(cluster);
+        Set<String> failed = new ConcurrentSkipListSet<>();
+        AtomicInteger next = new AtomicInteger();
+        CompletableFuture<Void> load =
+                CompletableFuture.runAsync(
+                        () -> write(keys, next, failed), Thread::startVirtualThread);
+        awaitMore(cluster, keys, WRITTEN_BEFORE);
+        for (String node : cluster.ids()) {
+            assertThat(version(cluster, node)).isNotEqualTo(today);
+            away = node;
+            cluster.beginRestart(node);
+            cluster.awaitReady(node);
+            away = "";
+            assertThat(version(cluster, node)).isEqualTo(today);
+            command(
+                    cluster,
+                    RealProcess.jar(),
+                    "status",
+                    "--wait=60",
+                    "--url=" + cluster.url("n3"));
+            awaitMore(cluster, keys, WRITTEN_BETWEEN);
+        }
+        over = true;
+        load.join();
+        assertThat(failed).as("refused by nodes that ran").isEmpty();
+        keys.areAllThere();
+
+        for (String node : cluster.ids()) {
+            assertThat(data.resolve(node).resolve(ClusterIdFile.NAME)).hasBinaryContent(id);
+        }
+        return keys;
+    }
+
+    private static String version(RealCluster cluster, String node) {
+        return cluster.json(node, "/debug/status").path("version").asString();
     }
 
     @Test

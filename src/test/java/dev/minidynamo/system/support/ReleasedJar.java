@@ -12,7 +12,7 @@ import java.util.List;
 /** The jar of the last release, built once from the history of this repository. */
 public final class ReleasedJar {
 
-    public static final String COMMIT = "2ba802d0";
+    public static final String COMMIT = "06522923";
 
     private static final Path HERE = Path.of("").toAbsolutePath();
     public static final Path FOLDER = Path.of("target", "released").toAbsolutePath();
@@ -43,8 +43,6 @@ public final class ReleasedJar {
         Path source = Files.createTempDirectory(FOLDER, "source-");
         must(HERE, "git", "clone", "--quiet", "--shared", "--no-checkout", ".", source.toString());
         must(source, "git", "checkout", "--quiet", COMMIT);
-        // Maven runs in the release's own folder, because the pom names the sources of the launcher
-        // by a relative path.
         must(
                 source,
                 HERE.resolve("mvnw").toString(),
