@@ -81,7 +81,7 @@ paths:
         "300": { description: Several values are stored. }
         "304": { description: The client already has the newest version. }
         "400": { description: A parameter or the key is wrong. }
-        "401": { description: The API token or the secret is needed. }
+        "401": { description: The API token or the secret is missing or wrong. }
         "403": { description: The node does not know the host name in the request. }
         "404": { description: No value is stored under this key. }
         "412": { description: The value has another version. }
@@ -245,7 +245,7 @@ paths:
         "300": { description: Several values are stored. }
         "304": { description: The client already has the newest version. }
         "400": { description: A parameter or the key is wrong. }
-        "401": { description: The API token or the secret is needed. }
+        "401": { description: The API token or the secret is missing or wrong. }
         "403": { description: The node does not know the host name in the request. }
         "404": { description: No value is stored under this key. }
         "412": { description: The value has another version. }
@@ -685,7 +685,7 @@ components:
         application/problem+json:
           schema: { $ref: "#/components/schemas/Problem" }
     Unauthorized:
-      description: The API token or the secret is needed.
+      description: The API token or the secret is missing or wrong.
       content: *problem
     Forbidden:
       description: The node does not know the name in the `Host` header, or the request comes from a page whose origin is not in the setting `origins`.

@@ -23,7 +23,7 @@ public enum Credential {
         return "Authorization: Bearer $" + variable;
     }
 
-    /** Returns the reason for refusing a request that lacks this credential or has a wrong one. */
+    /** Returns the advice for a request that lacks this credential or has a wrong one. */
     public String demand() {
         return "this path requires " + words + "; send it in the header " + header();
     }

@@ -36,10 +36,11 @@ public final class CommandException extends RuntimeException {
 
     /**
      * Returns the exception for an invalid value. Its message is {@code field is "value"; it must
-     * be …}.
+     * be …}. The message omits what precedes an {@code @}, which in an address is a credential.
      */
     public static CommandException invalidValue(String field, String value, String accepted) {
-        return new CommandException(field + " is \"" + value + "\"; it must be " + accepted + ".");
+        String shown = value.replaceFirst("(?s)^(\\w+://)?.*@", "$1***@");
+        return new CommandException(field + " is \"" + shown + "\"; it must be " + accepted + ".");
     }
 
     public int exitStatus() {

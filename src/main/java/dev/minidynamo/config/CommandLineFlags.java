@@ -5,10 +5,12 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -27,7 +29,8 @@ public record CommandLineFlags(Map<String, String> values, List<String> properti
     private static final Pattern PROPERTY =
             Pattern.compile("--([\\w-]+\\.[\\w.\\[\\]-]+)(=.*)?", Pattern.DOTALL);
 
-    private static final List<String> PREFIXES =
+    /** The first words of the usual properties. */
+    static final List<String> PREFIXES =
             List.of("dynamo", "server", "spring", "logging", "management");
 
     /**
@@ -62,6 +65,7 @@ public record CommandLineFlags(Map<String, String> values, List<String> properti
      * Fails if they contain anything but Spring properties.
      */
     public static CommandLineFlags of(CommandSpec spec, List<String> others) {
+        checkCredentials(others.stream().filter(flag -> isProperty(flag, spec)).toList());
         List<String> unknown = others.stream().filter(flag -> !isProperty(flag, spec)).toList();
         if (!unknown.isEmpty()) {
             throw new UnmatchedArgumentException(spec.commandLine(), unknown);
@@ -81,6 +85,20 @@ public record CommandLineFlags(Map<String, String> values, List<String> properti
             }
         }
         return new CommandLineFlags(values, List.copyOf(others));
+    }
+
+    /**
+     * Refuses a credential whose value is a separate argument, which an error would show, or that
+     * is given twice, because Spring would join the values.
+     */
+    private static void checkCredentials(List<String> properties) {
+        Set<String> seen = new HashSet<>();
+        for (String property : properties) {
+            String name = property.split("=", 2)[0];
+            if (CredentialCheck.isCredential(name) && (name.equals(property) || !seen.add(name))) {
+                throw new CommandException("give %s once, as %1$s=VALUE.".formatted(name));
+            }
+        }
     }
 
     private static boolean isList(String name) {

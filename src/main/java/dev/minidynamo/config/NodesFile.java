@@ -198,7 +198,7 @@ public final class NodesFile {
                         (name, value) -> properties.put(SettingsBinder.PREFIX + "." + name, value));
         environment.getPropertySources().addLast(new MapPropertySource(file, properties));
         try {
-            return SettingsBinder.bindFields(environment).toClusterConfig();
+            return SettingsBinder.bind(environment, Fields.class).toClusterConfig();
         } catch (CommandException e) {
             throw new IllegalArgumentException(e.sentence().replaceFirst("\\.$", ""), e);
         } catch (BindException e) {

@@ -271,8 +271,8 @@ public record Settings(
      * Refuses a token with characters that are not allowed in an HTTP header. The error message
      * does not contain the token.
      */
-    private static void requirePrintable(String name, @Nullable String token) {
-        if (token != null && !token.matches("\\p{Print}+")) {
+    public static void requirePrintable(String name, @Nullable String token) {
+        if (token != null && !token.matches("\\p{Print}*")) {
             throw new CommandException(
                     name
                             + " contains a character that is not allowed in a header; use printable"

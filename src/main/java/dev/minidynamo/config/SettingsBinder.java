@@ -67,23 +67,9 @@ public final class SettingsBinder {
 
     /** Binds the properties to a record. An empty value stands for the default. */
     public static <T> T bind(ConfigurableEnvironment environment, Class<T> type) {
-        return bind(environment, type, false);
-    }
-
-    /**
-     * Binds the fields of nodes.json. An empty variable does not override a field, because Docker
-     * Compose passes an empty value for a variable that is not set.
-     */
-    static NodesFile.Fields bindFields(ConfigurableEnvironment environment) {
-        return bind(environment, NodesFile.Fields.class, true);
-    }
-
-    private static <T> T bind(
-            ConfigurableEnvironment environment, Class<T> type, boolean skipEmptyVariables) {
         try {
             return new Binder(
-                            ConfigurationPropertySources.from(
-                                    withPlainTexts(environment, skipEmptyVariables)),
+                            ConfigurationPropertySources.from(withPlainTexts(environment)),
                             value -> resolve(value, environment),
                             CONVERTERS)
                     .bindOrCreate(PREFIX, type);
@@ -106,9 +92,13 @@ public final class SettingsBinder {
         return text.isBlank() ? null : text;
     }
 
+    /** Whether {@code ${NAME}} is plain text in the values of a source. */
+    static boolean isPlainText(PropertySource<?> source) {
+        return PLAIN_TEXT_SOURCES.contains(source.getName());
+    }
+
     /** Returns the sources of properties, in which flags and variables are {@link PlainText}. */
-    private static MutablePropertySources withPlainTexts(
-            ConfigurableEnvironment environment, boolean skipEmptyVariables) {
+    private static MutablePropertySources withPlainTexts(ConfigurableEnvironment environment) {
         MutablePropertySources sources =
                 new MutablePropertySources(environment.getPropertySources());
         for (String name : PLAIN_TEXT_SOURCES) {
@@ -117,9 +107,7 @@ public final class SettingsBinder {
                 Map<String, Object> texts = new LinkedHashMap<>();
                 for (String property : enumerable.getPropertyNames()) {
                     String text = String.valueOf(enumerable.getProperty(property));
-                    if (!(variables && skipEmptyVariables && text.isBlank())) {
-                        texts.put(property, new PlainText(text));
-                    }
+                    texts.put(property, new PlainText(text));
                 }
                 sources.replace(
                         name,
@@ -138,8 +126,7 @@ public final class SettingsBinder {
     public static Set<String> withPlaceholders(ConfigurableEnvironment environment) {
         Set<String> names = new TreeSet<>();
         for (PropertySource<?> source : environment.getPropertySources()) {
-            if (PLAIN_TEXT_SOURCES.contains(source.getName())
-                    && source instanceof EnumerablePropertySource<?> enumerable) {
+            if (isPlainText(source) && source instanceof EnumerablePropertySource<?> enumerable) {
                 for (String name : enumerable.getPropertyNames()) {
                     String text = String.valueOf(enumerable.getProperty(name));
                     if (DYNAMO_PREFIX.matcher(name).lookingAt() && text.contains("${")) {

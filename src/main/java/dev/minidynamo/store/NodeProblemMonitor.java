@@ -51,6 +51,7 @@ public final class NodeProblemMonitor {
     private final MemberAddresses addresses;
     private final TombstoneReaper reaper;
     private final Clock clock;
+    private final String dataFolder;
 
     private final List<Consumer<NodeProblem>> listeners = new ArrayList<>();
 
@@ -66,7 +67,8 @@ public final class NodeProblemMonitor {
      */
     private record Failure(NodeProblem problem, long progress, long sinceMillis, boolean lasts) {}
 
-    NodeProblemMonitor(NodeContext nodeContext, NodeParts parts) {
+    NodeProblemMonitor(NodeContext nodeContext, NodeParts parts, String dataFolder) {
+        this.dataFolder = dataFolder;
         this.self = nodeContext.self();
         this.ring = nodeContext.ring();
         this.store = parts.store();
@@ -113,6 +115,11 @@ public final class NodeProblemMonitor {
         });
     }
 
+    /** Removes the path of the data folder from an error, because anyone can read the problems. */
+    private String withRelativePaths(String error) {
+        return dataFolder.isEmpty() ? error : error.replace(dataFolder, ".");
+    }
+
     private void checkStorage(StoreStatus storage) {
         if (storage.isMemoryShort()) {
             String state = storage.refusesNewKeys() ? "full" : "nearly full";
@@ -124,7 +131,7 @@ public final class NodeProblemMonitor {
                             + SpaceAdvice.of(store, reaper).forMemory()
                             + ".");
         }
-        String snapshot = store.upkeep().snapshotFailure();
+        String snapshot = withRelativePaths(store.upkeep().snapshotFailure());
         if (store.upkeep().isDiskFull()) {
             add(
                     NodeProblem.DISK_SPACE,
@@ -143,7 +150,7 @@ public final class NodeProblemMonitor {
         }
         add(NodeProblem.CLUSTER, 0, catchUp.clusterIdentity().problem());
         add(NodeProblem.FOLDER, SHORT_MILLIS, catchUp.folderProblem());
-        String notSetAside = store.setAside().failure();
+        String notSetAside = withRelativePaths(store.setAside().failure());
         if (horizon.isBehind() && !notSetAside.isEmpty()) {
             add(
                     NodeProblem.SETTING_ASIDE,

@@ -17,6 +17,9 @@ import java.util.List;
 /** An answer to a request, before it is sent. */
 public final class BufferedResponse {
 
+    /** The only header that is repeated, because browsers read one challenge from each line. */
+    static final String CHALLENGE = "WWW-Authenticate";
+
     private static final byte[] EMPTY_BODY = {};
 
     private final int status;
@@ -67,7 +70,11 @@ public final class BufferedResponse {
     public void send(Response response, Callback callback) {
         response.setStatus(status);
         for (int i = 0; i < headers.size(); i += 2) {
-            response.getHeaders().put(headers.get(i), headers.get(i + 1));
+            if (headers.get(i).equals(CHALLENGE)) {
+                response.getHeaders().add(CHALLENGE, headers.get(i + 1));
+            } else {
+                response.getHeaders().put(headers.get(i), headers.get(i + 1));
+            }
         }
         if (contentType != null) {
             response.getHeaders().put(HttpHeader.CONTENT_TYPE, contentType);
@@ -80,7 +87,11 @@ public final class BufferedResponse {
         if (!response.isCommitted()) {
             response.setStatus(status);
             for (int i = 0; i < headers.size(); i += 2) {
-                response.setHeader(headers.get(i), headers.get(i + 1));
+                if (headers.get(i).equals(CHALLENGE)) {
+                    response.addHeader(CHALLENGE, headers.get(i + 1));
+                } else {
+                    response.setHeader(headers.get(i), headers.get(i + 1));
+                }
             }
             response.setContentType(contentType);
             response.getOutputStream().write(body);

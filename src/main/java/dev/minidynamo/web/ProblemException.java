@@ -13,7 +13,9 @@ import org.springframework.http.HttpStatus;
 
 import java.io.IOException;
 import java.nio.charset.IllegalCharsetNameException;
+import java.nio.charset.StandardCharsets;
 import java.nio.charset.UnsupportedCharsetException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,11 +36,15 @@ public final class ProblemException extends RuntimeException {
      */
     private static final int MAX_EXCERPT_CHARS = 200;
 
+    private static final String REALM = "realm=\"Mini Dynamo\"";
+
     private static final long serialVersionUID = 1L;
 
     private final int status;
     private final transient Map<String, Object> details = new LinkedHashMap<>();
     private final transient Map<String, String> headers = new LinkedHashMap<>();
+    private final transient List<String> challenges = new ArrayList<>();
+    private @Nullable String page;
 
     /**
      * @param detail a sentence for users: what was wrong, and what is valid
@@ -73,9 +79,54 @@ public final class ProblemException extends RuntimeException {
         };
     }
 
-    /** Returns the refusal of a request that lacks a bearer token or has a wrong one. */
-    public static ProblemException unauthorized(Credential needed) {
-        return new ProblemException(401, needed.demand()).header("WWW-Authenticate", "Bearer");
+    /**
+     * Returns the refusal of a request that lacks a bearer token or has a wrong one (RFC 6750, §3).
+     *
+     * @param authorization the request's header {@code Authorization}
+     */
+    public static ProblemException unauthorized(Credential needed, @Nullable String authorization) {
+        boolean wrong = AuthorizationHeader.of(authorization, "Bearer") != null;
+        String fault = wrong ? "the bearer token is wrong; " : "the bearer token is missing; ";
+        ProblemException refusal = new ProblemException(401, fault + needed.demand());
+        refusal.challenges.add("Bearer " + REALM + (wrong ? ", error=\"invalid_token\"" : ""));
+        return refusal;
+    }
+
+    /**
+     * Like {@link #unauthorized}, for a server that also accepts the secret as a password.
+     *
+     * @param page whether the client is a browser, which gets a page instead of JSON
+     */
+    public static ProblemException notLoggedIn(
+            Credential needed, @Nullable String authorization, boolean page) {
+        ProblemException refusal = unauthorized(needed, authorization);
+        refusal.challenges.addFirst("Basic " + REALM + ", charset=\"UTF-8\"");
+        boolean wrong = AuthorizationHeader.of(authorization, "Basic") != null;
+        if (page) {
+            refusal.page = loginPage(wrong ? "wrong" : "missing");
+        }
+        String detail = wrong ? "the password is wrong; " + needed.demand() : refusal.getMessage();
+        return refusal.with(
+                "detail", detail + ", or log in with any user name and the secret as the password");
+    }
+
+    /** The page has no style sheet, because that would need the password too. */
+    private static String loginPage(String fault) {
+        return """
+        <!DOCTYPE html>
+        <html lang="en">
+        <meta name="viewport" content="width=device-width, initial-scale=1">
+        <meta name="color-scheme" content="light dark">
+        <title>The password is %1$s · Mini Dynamo</title>
+        <main>
+        <h1>The password is %1$s</h1>
+        <p>Log in with any user name. The password is the secret of the cluster
+        (<code>DYNAMO_SECRET</code>), and not the API token.</p>
+        <p>Reload this page to log in.</p>
+        </main>
+        </html>
+        """
+                .formatted(fault);
     }
 
     public static ProblemException bug() {
@@ -142,7 +193,10 @@ public final class ProblemException extends RuntimeException {
     public BufferedResponse toResponse() {
         BufferedResponse response = new BufferedResponse(status);
         headers.forEach(response::header);
-        return response.body(CONTENT_TYPE, JsonMapping.MAPPER.writeValueAsBytes(details));
+        challenges.forEach(challenge -> response.header(BufferedResponse.CHALLENGE, challenge));
+        return page == null
+                ? response.body(CONTENT_TYPE, JsonMapping.MAPPER.writeValueAsBytes(details))
+                : response.body("text/html;charset=utf-8", page.getBytes(StandardCharsets.UTF_8));
     }
 
     public void send(HttpServletResponse response) throws IOException {

@@ -6,6 +6,7 @@ import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpURI;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.util.BufferUtil;
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.util.Collections;
@@ -46,6 +47,16 @@ public record RawRequest(
                 new QueryParameters(request.getQueryString()),
                 headers,
                 request.getInputStream().readAllBytes());
+    }
+
+    /**
+     * Whether an {@code Accept} header comes from a browser that opens the URL as a page. It then
+     * begins with HTML and XHTML. HTML alone is not enough, because some other programs accept it
+     * too.
+     */
+    public static boolean isFromBrowser(@Nullable String accept) {
+        return accept != null
+                && accept.replace(" ", "").startsWith("text/html,application/xhtml+xml,");
     }
 
     public boolean reads() {

@@ -44,6 +44,7 @@ class SettingsTest {
                         "systemEnvironment",
                         new SystemEnvironmentPropertySource("systemEnvironment", variables));
         environment.getPropertySources().addLast(new MapPropertySource("file", properties));
+        EmptyVariables.removeFrom(environment);
         return environment;
     }
 
@@ -101,7 +102,7 @@ class SettingsTest {
                 Map.of("DYNAMO_DATA_DIR", "/variable", "DYNAMO_AE_MAX", "", "DYNAMO_API_TOKEN", "");
         Settings settings = SettingsBinder.bind(environment(file, variables), Settings.class);
         assertThat(settings.dataOf(N1)).isEqualTo(Path.of("/variable"));
-        assertThat(settings.aeMax()).isEqualTo(20_000);
+        assertThat(settings.aeMax()).isEqualTo(5);
         assertThat(settings.secret()).isEqualTo("hush");
         assertThat(settings.apiToken()).isNull();
     }
@@ -273,7 +274,6 @@ class SettingsTest {
                 "http://*.example",
                 "http://a/shop",
                 "http://a:65536",
-                "http://u@a",
                 "file://"
             })
     void aMalformedOriginEndsTheStart(String text) {
@@ -282,6 +282,14 @@ class SettingsTest {
                         assertThat(sentenceOf(e))
                                 .startsWith(
                                         "origins is \"" + text + "\"; it must be origins such as"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"origins", "listen", "hosts"})
+    void anErrorOmitsTheCredentialInAnAddress(String name) {
+        assertThatThrownBy(() -> given(name, "http://me:hu@sh@a:1"))
+                .satisfies(
+                        e -> assertThat(sentenceOf(e)).startsWith(name + " is \"http://***@a:1\""));
     }
 
     @Test

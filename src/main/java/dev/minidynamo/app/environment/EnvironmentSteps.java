@@ -1,6 +1,8 @@
 package dev.minidynamo.app.environment;
 
 import dev.minidynamo.config.CommandLineFlags;
+import dev.minidynamo.config.CredentialCheck;
+import dev.minidynamo.config.EmptyVariables;
 import dev.minidynamo.config.Settings;
 import dev.minidynamo.config.SettingsBinder;
 import dev.minidynamo.config.UnknownSettingsCheck;
@@ -39,8 +41,9 @@ import java.util.function.Consumer;
  *   <li>The defaults in the record {@link Settings}, or Spring Boot's own defaults.
  * </ol>
  *
- * <p>An empty value selects a setting's default, and hides the sources below it. For the fields of
- * {@code nodes.json}, an empty variable is skipped instead.
+ * <p>An empty variable counts as not set ({@link EmptyVariables}). In any other source, an empty
+ * value selects a setting's default, but an empty credential ends the start ({@link
+ * CredentialCheck}).
  *
  * <h2>What a node inherits</h2>
  *
@@ -71,11 +74,15 @@ public final class EnvironmentSteps {
 
     private EnvironmentSteps() {}
 
-    /** Expands a path such as {@code --spring.config.location=~/dynamo.yaml}. */
+    /**
+     * Removes empty variables, and expands a path such as {@code
+     * --spring.config.location=~/dynamo.yaml}.
+     */
     @Order(Ordered.HIGHEST_PRECEDENCE)
     static final class BeforeFiles implements EnvironmentPostProcessor {
         @Override
         public void postProcessEnvironment(ConfigurableEnvironment env, SpringApplication app) {
+            EmptyVariables.removeFrom(env);
             override(env, "home paths", HomePathProperties.expanded(env));
         }
     }
@@ -99,6 +106,7 @@ public final class EnvironmentSteps {
             boolean wholeCluster,
             Consumer<String> log) {
         // Read the settings.
+        CredentialCheck.check(env);
         List<String> warnings = new ArrayList<>(UnknownSettingsCheck.check(env));
         addDefaults(env, "image", ImageDefaults.of(env, flags, wholeCluster));
         Settings settings = SettingsBinder.bind(env, Settings.class);

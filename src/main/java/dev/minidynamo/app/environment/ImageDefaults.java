@@ -92,7 +92,7 @@ record ImageDefaults(
 
     private boolean isGiven(String setting) {
         String variable = "DYNAMO_" + setting.replace('-', '_').toUpperCase(Locale.ROOT);
-        return flags.has(setting) || variables.containsKey(variable);
+        return flags.has(setting) || !variables.getOrDefault(variable, "").isBlank();
     }
 
     private boolean hasFileInWorkingFolder() {

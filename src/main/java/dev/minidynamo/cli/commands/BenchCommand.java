@@ -61,7 +61,7 @@ public final class BenchCommand extends AbstractClientCommand {
             paramLabel = "URL",
             description =
                     "The addresses of another system to compare with. Runs alternate between the"
-                            + " two.")
+                        + " two. The other system gets --token, but no token from the environment.")
     private List<String> peer = new ArrayList<>();
 
     @Option(
@@ -87,8 +87,8 @@ public final class BenchCommand extends AbstractClientCommand {
     private int measure() throws InterruptedException {
         boolean alone = peer.isEmpty();
         Side ours = side(alone ? "bench" : "ours", client.urls, client.token());
-        // The other system must not learn this cluster's secret.
-        Side theirs = side("peer", peer, client.apiToken());
+        // The other system must not learn this cluster's credentials.
+        Side theirs = side("peer", peer, client.givenToken());
         List<Side> sides = alone ? List.of(ours) : List.of(theirs, ours);
         for (int run = 1; run <= (alone ? 1 : runs); run++) {
             for (Side side : sides) {

@@ -3,6 +3,7 @@ package dev.minidynamo.cli.commands;
 import dev.minidynamo.api.Credential;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
+import dev.minidynamo.config.Settings;
 
 import org.jspecify.annotations.Nullable;
 
@@ -71,12 +72,12 @@ class ClientOptions {
         private @Nullable String given;
 
         @Nullable String token() {
-            return orVariable(apiToken(), Credential.SECRET);
+            return tokenOf(given, Credential.API_TOKEN, Credential.SECRET);
         }
 
-        /** Like {@link #token}, but never the secret from the environment. */
-        @Nullable String apiToken() {
-            return orVariable(given, Credential.API_TOKEN);
+        /** Like {@link #token}, but never a token from the environment. */
+        @Nullable String givenToken() {
+            return tokenOf(given);
         }
 
         KeyClient client() {
@@ -126,20 +127,27 @@ class ClientOptions {
         private @Nullable String given;
 
         @Nullable String token() {
-            return orVariable(given, Credential.SECRET);
+            return tokenOf(given, Credential.SECRET);
         }
     }
 
     /**
-     * Returns the given token, or else the value of the credential's environment variable. An empty
-     * variable counts as not set, as it does for a server. Picocli cannot read the variable itself,
-     * because it would replace a {@code ${NAME}} in the token.
+     * Returns the given token, or else the value of the first credential whose variable is set. An
+     * empty variable counts as not set, as it does for a server. Picocli cannot read the variable
+     * itself, because it would replace a {@code ${NAME}} in the token.
      */
-    private static @Nullable String orVariable(@Nullable String given, Credential credential) {
+    private static @Nullable String tokenOf(@Nullable String given, Credential... credentials) {
         if (given != null) {
+            Settings.requirePrintable("--token", given);
             return given;
         }
-        String value = System.getenv(credential.variable());
-        return value == null || value.isBlank() ? null : value;
+        for (Credential credential : credentials) {
+            String value = System.getenv(credential.variable());
+            if (value != null && !value.isBlank()) {
+                Settings.requirePrintable(credential.variable(), value);
+                return value;
+            }
+        }
+        return null;
     }
 }

@@ -178,8 +178,15 @@ final class CommandClient {
         } catch (URISyntaxException e) {
             // The exception below reports the invalid address.
         }
-        throw CommandException.invalidValue(
-                "url", given, "an address such as http://localhost:9001");
+        String accepted = "an address such as http://localhost:9001";
+        // Anything but a scheme, a host and a port may be a credential, or a part of one.
+        throw given.matches("(\\w+://)?[\\w. -]*(:\\d*)?")
+                ? CommandException.invalidValue("url", given, accepted)
+                : new CommandException(
+                        "url must be "
+                                + accepted
+                                + ", without a password or a query."
+                                + TOKEN_ADVICE);
     }
 
     private static boolean isBase(URI uri) {

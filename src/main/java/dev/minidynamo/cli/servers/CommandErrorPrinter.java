@@ -18,6 +18,7 @@ import org.springframework.boot.context.config.ConfigDataNotFoundException;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.context.properties.source.MutuallyExclusiveConfigurationPropertiesException;
+import org.springframework.boot.json.JsonParseException;
 import org.springframework.boot.web.server.PortInUseException;
 import org.springframework.boot.web.server.WebServerException;
 import org.springframework.core.NestedExceptionUtils;
@@ -40,6 +41,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.FileSystemException;
 import java.nio.file.InvalidPathException;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -56,6 +58,12 @@ public final class CommandErrorPrinter
      * variable is often meant for another program.
      */
     private static final String MANAGEMENT_PORT = "MANAGEMENT_SERVER_PORT";
+
+    /**
+     * Matches the credential in an argument such as {@code --token=x} or {@code http://me:x@host}.
+     */
+    private static final Pattern CREDENTIAL =
+            Pattern.compile("(?is)((?:secret|token|password)=).+|(?<=://).*(?=@)");
 
     /** Suppresses Spring's own report of a failure that has an expected reason. */
     @Override
@@ -98,7 +106,12 @@ public final class CommandErrorPrinter
 
     @Override
     public int handleParseException(ParameterException error, String[] arguments) {
-        printSentence(sentence(error), error.getCommandLine().getErr());
+        String sentence = sentence(error);
+        for (String argument : arguments) {
+            sentence =
+                    sentence.replace(argument, CREDENTIAL.matcher(argument).replaceFirst("$1***"));
+        }
+        printSentence(sentence, error.getCommandLine().getErr());
         return CommandException.USAGE;
     }
 
@@ -189,11 +202,14 @@ public final class CommandErrorPrinter
                     case ForeignDirectoryException e -> e.getMessage();
                     case PlaceholderResolutionException e ->
                             "application.yaml uses " + e.getPlaceholder() + ", which is not set.";
+                    // The messages of the parsers quote the text, which may be a credential.
                     case MarkedYAMLException e ->
-                            "application.yaml is not valid YAML: "
-                                    + e.getProblem()
+                            "application.yaml is not valid YAML"
                                     + describePosition(e)
-                                    + ".";
+                                    + "; check the indentation, give each name once, and put the"
+                                    + " value in single quotes.";
+                    case JsonParseException _ ->
+                            "SPRING_APPLICATION_JSON is not a valid JSON object.";
                     case BindException e when isRefusedValue(e) ->
                             "%s is not valid: %s."
                                     .formatted(

@@ -149,14 +149,10 @@ public final class ControlAccessFilter extends OncePerRequestFilter {
         if (!needsSecret()) {
             checkHost(sentHost);
         } else if (kind == ServerKind.AGENT) {
-            throw ProblemException.unauthorized(advised);
+            throw ProblemException.unauthorized(advised, authorization);
         } else if (!hasPassword(authorization)) {
-            throw new ProblemException(
-                            401,
-                            advised.demand()
-                                    + ", or log in with any user name and the secret as the"
-                                    + " password")
-                    .header("WWW-Authenticate", "Basic realm=\"Mini Dynamo\", charset=\"UTF-8\"");
+            boolean browser = RawRequest.isFromBrowser(header.apply("Accept"));
+            throw ProblemException.notLoggedIn(advised, authorization, browser);
         }
         if (!isSafe(method) && !isSameOrigin(header)) {
             throw new ProblemException(

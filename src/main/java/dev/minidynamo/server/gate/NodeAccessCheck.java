@@ -117,7 +117,8 @@ final class NodeAccessCheck {
                 checkOrigin(route, request);
             }
             throw ProblemException.unauthorized(
-                    tokens.equals(secrets) ? Credential.SECRET : Credential.API_TOKEN);
+                    tokens.equals(secrets) ? Credential.SECRET : Credential.API_TOKEN,
+                    headers.get(HttpHeader.AUTHORIZATION));
         }
     }
 

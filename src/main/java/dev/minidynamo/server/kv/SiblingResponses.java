@@ -10,9 +10,11 @@ import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.protocol.ContextCodec;
 import dev.minidynamo.web.BufferedResponse;
 import dev.minidynamo.web.ProblemException;
+import dev.minidynamo.web.RawRequest;
 
 import org.eclipse.jetty.http.DateGenerator;
 import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpHeader;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
@@ -70,7 +72,9 @@ public final class SiblingResponses {
         }
         // A browser shows no body of a type that it does not know.
         return response.body(
-                KeyResponses.isFromBrowser(headers) ? "application/json" : SIBLINGS,
+                RawRequest.isFromBrowser(headers.get(HttpHeader.ACCEPT))
+                        ? "application/json"
+                        : SIBLINGS,
                 JsonMapping.MAPPER.writeValueAsBytes(Map.of("values", json(several.alive()))));
     }
 

@@ -28,6 +28,7 @@ public final class KeyOriginsHandler extends CrossOriginHandler {
 
     private static final String ALLOWED_ATTRIBUTE = KeyOriginsHandler.class.getName();
     private static final String REFERRED_ATTRIBUTE = ALLOWED_ATTRIBUTE + ".referred";
+    private static final String FRAMING_ATTRIBUTE = ALLOWED_ATTRIBUTE + ".framing";
 
     private static final String RESOURCE_POLICY = "Cross-Origin-Resource-Policy";
 
@@ -35,9 +36,7 @@ public final class KeyOriginsHandler extends CrossOriginHandler {
     private static final HttpField NO_EMBEDDING =
             new PreEncodedHttpField(RESOURCE_POLICY, "same-origin");
 
-    /** Applies to frames and to the elements {@code <object>} and {@code <embed>}. */
-    private static final HttpField NO_FRAMING =
-            new PreEncodedHttpField("X-Frame-Options", "SAMEORIGIN");
+    private static final HttpField NO_FRAMING = framingBy(List.of());
 
     /**
      * How long a browser may cache the answer to a preflight request, which saves most such
@@ -47,10 +46,12 @@ public final class KeyOriginsHandler extends CrossOriginHandler {
 
     private final List<String> origins;
     private final Predicate<String> isKeyPath;
+    private final HttpField framing;
 
     private KeyOriginsHandler(List<String> origins, Predicate<String> isKeyPath) {
         this.origins = origins;
         this.isKeyPath = isKeyPath;
+        this.framing = framingBy(origins);
         setAllowedOriginPatterns(origins.stream().map(Pattern::quote).collect(Collectors.toSet()));
         setAllowedMethods(Set.of("GET", "HEAD", "PUT", "DELETE", "POST", "OPTIONS"));
         setAllowedHeaders(Set.of("*", "Authorization")); // the wildcard excludes Authorization
@@ -58,6 +59,15 @@ public final class KeyOriginsHandler extends CrossOriginHandler {
         // A page must not use the password that the browser has saved for the dashboard.
         setAllowCredentials(false);
         setPreflightMaxAge(PREFLIGHT_MAX_AGE);
+    }
+
+    /**
+     * Returns the header for frames and for the elements {@code <object>} and {@code <embed>}. It
+     * is the same for every request, because a browser may apply a cached header to another page.
+     */
+    private static HttpField framingBy(List<String> origins) {
+        String policy = "frame-ancestors 'self' " + String.join(" ", origins);
+        return new PreEncodedHttpField("Content-Security-Policy", policy.strip());
     }
 
     /**
@@ -82,8 +92,12 @@ public final class KeyOriginsHandler extends CrossOriginHandler {
      * the page, because browsers send no {@code Origin} for an element such as {@code <img>}.
      */
     public static void limitEmbedding(Request request, HttpFields.Mutable headers) {
+        headers.add(
+                request.getAttribute(FRAMING_ATTRIBUTE) instanceof HttpField listed
+                        ? listed
+                        : NO_FRAMING);
         if (request.getAttribute(REFERRED_ATTRIBUTE) == null) {
-            forbidEmbedding(headers);
+            headers.add(NO_EMBEDDING);
         } else {
             headers.add(RESOURCE_POLICY, "cross-origin").add(HttpHeader.VARY, "Referer");
         }
@@ -101,6 +115,7 @@ public final class KeyOriginsHandler extends CrossOriginHandler {
 
     @Override
     public boolean handle(Request request, Response response, Callback callback) throws Exception {
+        request.setAttribute(FRAMING_ATTRIBUTE, framing);
         String referrer = request.getHeaders().get(HttpHeader.REFERER);
         if (referrer != null
                 && origins.stream().anyMatch(allowed -> referrer.startsWith(allowed + "/"))) {

@@ -108,9 +108,7 @@ class ClientCommandsTest extends CommandLineFixture {
         try (KeyValueStub stub = new KeyValueStub(n -> 0)) {
             assertThat(run("put", "--url=" + stub.uri(), flag, "k", "v")).isEqualTo(2);
         }
-        assertThat(err.toString())
-                .contains("the given value is not valid in the header")
-                .doesNotContain("\tat ");
+        assertThat(err.toString()).contains("use printable ASCII").doesNotContain("\tat ", "ключ");
     }
 
     @Test

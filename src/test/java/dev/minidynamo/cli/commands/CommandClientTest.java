@@ -48,6 +48,6 @@ class CommandClientTest {
     void anIncompleteAddressIsRefused(String given) {
         assertThatThrownBy(() -> CommandClient.url(given))
                 .isInstanceOf(CommandException.class)
-                .hasMessageStartingWith("url is \"" + given + "\"");
+                .hasMessageContaining("must be an address such as");
     }
 }

@@ -360,9 +360,9 @@ class CommandLineTest extends CommandLineFixture {
             quoteCharacter = '`',
             value = {
                 "`a: b\n"
-                    + " c: : d\n"
-                    + "`|application.yaml is not valid YAML: mapping values are not allowed here at"
-                    + " line 2, column 3.",
+                        + " c: : d\n"
+                        + "`|application.yaml is not valid YAML at line 2, column 3; check the"
+                        + " indentation, give each name once, and put the value in single quotes.",
                 "# für n1|application.yaml is not UTF-8.",
                 "dynamo.data-dir: ${DATA_ROOT}/n1|application.yaml uses DATA_ROOT, which is not"
                         + " set.",
@@ -381,6 +381,26 @@ class CommandLineTest extends CommandLineFixture {
         }
         assertOneSentence(sentence);
         assertThat(output.getAll()).doesNotContain("Exception", "\tat ");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    get a --url=http://me:hush@127.0.0.1:1   | url must be
+                    get a --url=http://me:hush,a@127.0.0.1:1 | url must be
+                    get a --url=http://127.0.0.1:1?key=hush  | url must be
+                    get a --url --token=hush                 | --token=***
+                    get a --token=hushé                      | --token contains a character
+                    status http://me:hush@127.0.0.1:1        | http://***@127.0.0.1:1
+                    DYNAMO_SECRET=hush                       | DYNAMO_SECRET=***
+                    --dynamo.secret hush                     | as --dynamo.secret=VALUE
+                    --dynamo.secret=hush --dynamo.secret=a   | give --dynamo.secret once
+                    """)
+    void anErrorDoesNotShowACredential(String arguments, String part) {
+        assertThat(run(arguments.split(" "))).isEqualTo(2);
+        assertThat(err.toString()).contains(part).doesNotContain("hush");
     }
 
     @Test

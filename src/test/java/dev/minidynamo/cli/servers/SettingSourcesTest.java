@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.minidynamo.config.CommandException;
 import dev.minidynamo.config.CommandLineFlags;
+import dev.minidynamo.config.EmptyVariables;
 import dev.minidynamo.config.HostPort;
 import dev.minidynamo.config.NodesFile;
 import dev.minidynamo.config.Settings;
@@ -175,6 +176,17 @@ class SettingSourcesTest {
 
     @ParameterizedTest
     @MethodSource("rows")
+    void anEmptyVariableDoesNotHideTheFile(Row row) throws Exception {
+        assertThat(
+                        used(
+                                row.name,
+                                source(Way.FILE, row.name, row.text),
+                                source(Way.VARIABLE, row.name, "")))
+                .isEqualTo(row.value);
+    }
+
+    @ParameterizedTest
+    @MethodSource("rows")
     void aListIsTakenOrRefused(Row row) throws Exception {
         List<String> texts = List.of(row.text.split(","));
         String last = texts.getLast();
@@ -249,6 +261,7 @@ class SettingSourcesTest {
     private static Object used(String name, PropertySource<?>... sources) throws Exception {
         ConfigurableEnvironment environment = new AbstractEnvironment() {};
         Stream.of(sources).forEach(environment.getPropertySources()::addFirst);
+        EmptyVariables.removeFrom(environment);
         assertThat(UnknownSettingsCheck.check(environment)).isEmpty();
         Record values =
                 FIELDS.stream().anyMatch(field -> field.name.equals(name))

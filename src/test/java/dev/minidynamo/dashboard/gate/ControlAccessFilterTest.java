@@ -117,7 +117,7 @@ class ControlAccessFilterTest {
         MockHttpServletResponse refused =
                 answer(ControlAccessFilter.ServerKind.AGENT, "hush", request);
         assertThat(refused.getStatus()).isEqualTo(401);
-        assertThat(refused.getHeader("WWW-Authenticate")).isEqualTo("Bearer");
+        assertThat(refused.getHeader("WWW-Authenticate")).isEqualTo("Bearer realm=\"Mini Dynamo\"");
         request.addHeader("Authorization", "bearer hush");
         assertThat(answer(ControlAccessFilter.ServerKind.AGENT, "hush", request).getStatus())
                 .isEqualTo(200);
@@ -137,6 +137,29 @@ class ControlAccessFilterTest {
         request.addHeader("Authorization", password("hush"));
         assertThat(answer(ControlAccessFilter.ServerKind.AGENT, "hush", request).getStatus())
                 .isEqualTo(401);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'',             false, the bearer token is missing",
+        "Bearer guess,   false, the bearer token is wrong",
+        "Basic Omd1ZXNz, false, the password is wrong",
+        "'',             true,  <h1>The password is missing",
+        "Basic Omd1ZXNz, true,  <h1>The password is wrong"
+    })
+    void aDashboardSaysWhetherACredentialIsMissingOrWrong(
+            String authorization, boolean browser, String text) throws Exception {
+        MockHttpServletRequest request = request("GET", "/", "localhost:8080");
+        request.addHeader("Authorization", authorization);
+        request.addHeader("Accept", browser ? "text/html,application/xhtml+xml,*/*" : "*/*");
+
+        MockHttpServletResponse refused =
+                answer(ControlAccessFilter.ServerKind.LOCKED_DASHBOARD, "hush", request);
+
+        assertThat(refused.getContentAsString()).contains(text);
+        assertThat(refused.getHeaders("WWW-Authenticate"))
+                .map(challenge -> challenge.split("=")[0])
+                .containsExactly("Basic realm", "Bearer realm");
     }
 
     @Test

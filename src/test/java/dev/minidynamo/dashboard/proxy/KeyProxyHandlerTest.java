@@ -451,7 +451,9 @@ class KeyProxyHandlerTest {
 
         assertThat(List.of(ofNext.status(), unknown.status())).containsExactly(200, 502);
         for (RawHttp.Answer answer : List.of(ofNext, unknown)) {
-            assertThat(answer.head()).containsOnlyOnce(PAGE).contains("Expose-Headers: *");
+            assertThat(answer.head())
+                    .containsOnlyOnce("Allow-Origin: " + PAGE)
+                    .contains("Expose-Headers: *");
         }
     }
 

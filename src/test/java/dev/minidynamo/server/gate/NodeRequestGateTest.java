@@ -96,9 +96,13 @@ class NodeRequestGateTest {
         RawHttp.Answer answer = send(guarded, method, target, "", "");
 
         assertThat(answer.status()).isEqualTo(401);
-        assertThat(answer.header("WWW-Authenticate")).isEqualTo("Bearer");
+        assertThat(answer.header("WWW-Authenticate")).isEqualTo("Bearer realm=\"Mini Dynamo\"");
+        assertThat(answer.text()).contains("the bearer token is missing");
         String wrong = "Authorization: Bearer s3cre\r\n";
-        assertThat(send(guarded, method, target, wrong, "").status()).isEqualTo(401);
+        RawHttp.Answer refused = send(guarded, method, target, wrong, "");
+        assertThat(refused.status()).isEqualTo(401);
+        assertThat(refused.header("WWW-Authenticate")).endsWith(", error=\"invalid_token\"");
+        assertThat(refused.text()).contains("the bearer token is wrong");
     }
 
     @ParameterizedTest
@@ -118,7 +122,16 @@ class NodeRequestGateTest {
                 send(guarded, "GET", "/internal/keys", SECRET + "Referer: " + PAGE + "/\r\n", "");
 
         assertThat(answer.header("Cross-Origin-Resource-Policy")).isEqualTo("same-origin");
-        assertThat(answer.header("X-Frame-Options")).isEqualTo("SAMEORIGIN");
+        assertThat(answer.header("Content-Security-Policy")).isEqualTo("frame-ancestors 'self'");
+    }
+
+    @Test
+    void whoMayFrameAValueDoesNotDependOnTheReferrer() throws IOException {
+        for (String referrer : List.of("", "Referer: " + PAGE + "/\r\n")) {
+            assertThat(send(guarded, "GET", "/kv/a", TOKEN + referrer, "").head())
+                    .contains("Content-Security-Policy: frame-ancestors 'self' " + PAGE)
+                    .doesNotContain("X-Frame-Options");
+        }
     }
 
     @Test
@@ -440,7 +453,7 @@ class NodeRequestGateTest {
         RawHttp.Answer answer = send(halfOpen, method, target, FROM_PAGE, "v".repeat(bytes));
 
         assertThat(answer.status()).isEqualTo(status);
-        assertThat(answer.head()).containsOnlyOnce(PAGE);
+        assertThat(answer.head()).containsOnlyOnce("Allow-Origin: " + PAGE);
         assertThat(answer.header("Access-Control-Expose-Headers")).isEqualTo("*");
     }
 

@@ -40,18 +40,26 @@ class WrongFolderIT {
                     "n1 names n3",
                     () -> real.log("n1").contains("belongs to another cluster than that of n3,"));
             real.await(
-                    "n3 names its folder",
-                    () ->
-                            real.log("n3")
-                                    .contains(
-                                            data(real, "n3").toAbsolutePath()
-                                                    + ", belongs to another cluster than that of"
-                                                    + " n1"));
+                    "n3 names n1",
+                    () -> real.log("n3").contains("n3 belongs to another cluster than that of n1"));
+            String path = data(real, "n3").toAbsolutePath().toString();
+            assertThat(real.log("n3")).contains(path);
+            for (String route : List.of("/health", "/actuator/health")) {
+                real.await(
+                        route + " has the problem",
+                        () ->
+                                real.send("GET", real.url("n3") + route, null)
+                                        .body()
+                                        .contains("another cluster"));
+                assertThat(real.send("GET", real.url("n3") + route, null).body())
+                        .doesNotContain(path);
+            }
             real.assertHealth(
                     "n2", health -> assertThat(health.body()).contains("DOWN", "another cluster"));
             real.awaitDown("n1", "n3");
             assertThat(real.send("GET", real.url("n3") + "/actuator/health/readiness", null).body())
-                    .contains("OUT_OF_SERVICE", "another cluster");
+                    .contains("OUT_OF_SERVICE", "another cluster")
+                    .doesNotContain(path);
             real.awaitReady("n1");
             Path status = real.folder().resolve("status.log");
             assertThat(

@@ -2,11 +2,17 @@ package dev.minidynamo.system.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Page;
+
 import dev.minidynamo.cli.bench.KeyValueStub;
+import dev.minidynamo.system.support.Chromium;
 import dev.minidynamo.system.support.ClusterPlan;
 import dev.minidynamo.system.support.RealCluster;
 import dev.minidynamo.system.support.RealProcess;
 
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,42 +44,77 @@ class SecretsIT {
                     "/keys?key=k",
                     "/lookup?key=k");
 
-    @Test
-    void noSecretIsInThePageNorInTheLogOfTheAgent() {
-        try (RealCluster cluster =
+    private static RealCluster guarded;
+
+    @BeforeAll
+    static void start() {
+        guarded =
                 RealCluster.hosted(1)
                         .quorum(1, 1, 1)
                         .environment("DYNAMO_SECRET", SECRET)
                         .environment("DYNAMO_API_TOKEN", TOKEN)
-                        .startWithDashboard()) {
-            for (String part : PARTS) {
-                var answer = cluster.send("GET", cluster.dashboardUrl() + part, null);
-                assertThat(answer.statusCode()).as(part).isEqualTo(200);
-                assertThat(answer.body())
-                        .as(part)
-                        .isNotEmpty()
-                        .doesNotContain(SECRET)
-                        .doesNotContain(TOKEN);
-                assertThat(answer.headers().map().toString())
-                        .as(part)
-                        .doesNotContain(SECRET)
-                        .doesNotContain(TOKEN);
-            }
-            String heal = cluster.dashboardUrl() + "/control/heal";
-            var refused = cluster.send("POST", heal, "", "Authorization", "Bearer guess");
-            assertThat(refused.statusCode()).isEqualTo(401);
-            assertThat(refused.headers().map())
-                    .containsKeys("content-security-policy", "x-content-type-options");
-            assertThat(command(cluster, Map.of("DYNAMO_SECRET", SECRET), "status")).isZero();
-            assertThat(cluster.log("agent"))
-                    .isNotEmpty()
-                    .doesNotContain(SECRET)
-                    .doesNotContain(TOKEN);
-        }
+                        .startWithDashboard();
+    }
+
+    @AfterAll
+    static void end() {
+        guarded.close();
     }
 
     @Test
-    void benchSendsTheSecretOnlyToItsOwnSide(@TempDir Path folder) throws IOException {
+    void aBrowserWithAWrongPasswordGetsAPageThatSaysSo() {
+        try (Chromium chromium = new Chromium()) {
+            for (String path : List.of("/", "/kv/k")) {
+                Page page = chromium.open(guarded.dashboardUrl() + path, password("guess"));
+                Chromium.seen(page.locator("h1")).hasText("The password is wrong");
+            }
+            assertThat(Chromium.violations(chromium.open(guarded.dashboardUrl(), password(TOKEN))))
+                    .isEmpty();
+            assertThat(chromium.open(guarded.dashboardUrl(), password(SECRET)).content())
+                    .contains("n1")
+                    .doesNotContain("The password is");
+        }
+    }
+
+    private static Browser.NewContextOptions password(String password) {
+        return new Browser.NewContextOptions().setHttpCredentials("ann", password);
+    }
+
+    @Test
+    void aCommandNamesTheVariableThatItCannotSend() throws IOException {
+        assertThat(command(guarded, Map.of("DYNAMO_API_TOKEN", TOKEN + "\r"), "get", "k"))
+                .isEqualTo(2);
+        assertThat(Files.readString(guarded.folder().resolve("get.log")))
+                .contains("DYNAMO_API_TOKEN contains a character")
+                .doesNotContain(TOKEN);
+    }
+
+    @Test
+    void noSecretIsInThePageNorInTheLogOfTheAgent() {
+        for (String part : PARTS) {
+            var answer = guarded.send("GET", guarded.dashboardUrl() + part, null);
+            assertThat(answer.statusCode()).as(part).isEqualTo(200);
+            assertThat(answer.body())
+                    .as(part)
+                    .isNotEmpty()
+                    .doesNotContain(SECRET)
+                    .doesNotContain(TOKEN);
+            assertThat(answer.headers().map().toString())
+                    .as(part)
+                    .doesNotContain(SECRET)
+                    .doesNotContain(TOKEN);
+        }
+        String heal = guarded.dashboardUrl() + "/control/heal";
+        var refused = guarded.send("POST", heal, "", "Authorization", "Bearer guess");
+        assertThat(refused.statusCode()).isEqualTo(401);
+        assertThat(refused.headers().map())
+                .containsKeys("content-security-policy", "x-content-type-options");
+        assertThat(command(guarded, Map.of("DYNAMO_SECRET", SECRET), "status")).isZero();
+        assertThat(guarded.log("agent")).isNotEmpty().doesNotContain(SECRET).doesNotContain(TOKEN);
+    }
+
+    @Test
+    void benchSendsTheVariablesOnlyToItsOwnSide(@TempDir Path folder) throws IOException {
         try (KeyValueStub ours = new KeyValueStub(_ -> 0);
                 KeyValueStub peer = new KeyValueStub(_ -> 0)) {
             List<String> bench =
@@ -92,12 +133,16 @@ class SecretsIT {
                             RealProcess.startFast(
                                             ClusterPlan.JVM_FLAGS,
                                             bench,
-                                            Map.of("DYNAMO_SECRET", SECRET),
+                                            Map.of(
+                                                    "DYNAMO_SECRET",
+                                                    SECRET,
+                                                    "DYNAMO_API_TOKEN",
+                                                    TOKEN),
                                             log)
                                     .exitStatus())
                     .isZero();
 
-            assertThat(ours.credentials()).containsExactly("Bearer " + SECRET);
+            assertThat(ours.credentials()).containsExactly("Bearer " + TOKEN);
             assertThat(peer.credentials()).isEmpty();
         }
     }

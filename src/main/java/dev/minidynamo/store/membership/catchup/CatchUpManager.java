@@ -90,11 +90,7 @@ public class CatchUpManager {
                 new NodeStateTracker(
                         store, folderAge, failureDetector, clock, options.graceMillis());
         identity =
-                new ClusterIdentity(
-                        nodeContext,
-                        store.files().clusterId(),
-                        environment.random(),
-                        environment.disk().locate(""));
+                new ClusterIdentity(nodeContext, store.files().clusterId(), environment.random());
         founding = new FoundingCheck(nodeContext, store, horizon, node, identity);
         identity.saveWhen(founding::isBoundToCluster);
         dropper = new OutdatedCellDropper(nodeContext, store, horizon, hints);

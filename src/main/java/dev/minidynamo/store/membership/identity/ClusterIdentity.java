@@ -61,7 +61,6 @@ public final class ClusterIdentity {
     private final Clock clock;
     private final ClusterIdFile file;
     private final RandomGenerator random;
-    private final String folder;
     private final Map<NodeId, Report> reports = new TreeMap<>();
 
     /** The id of the peers, while this node has saved none. */
@@ -70,18 +69,13 @@ public final class ClusterIdentity {
     private Runnable adoptionListener = () -> {};
     private BooleanSupplier isBound = () -> false;
 
-    /**
-     * @param folder the path of the data folder, for messages
-     */
-    public ClusterIdentity(
-            NodeContext nodeContext, ClusterIdFile file, RandomGenerator random, String folder) {
+    public ClusterIdentity(NodeContext nodeContext, ClusterIdFile file, RandomGenerator random) {
         this.self = nodeContext.self();
         this.ring = nodeContext.ring();
         this.failureDetector = nodeContext.failureDetector();
         this.clock = nodeContext.clock();
         this.file = file;
         this.random = random;
-        this.folder = folder;
     }
 
     /** Returns the id of this node's cluster, or null if the node knows none. */
@@ -235,7 +229,7 @@ public final class ClusterIdentity {
         return own != null && foreign > 1 + peersOf(own).size();
     }
 
-    /** Returns sentences that name the folders of different clusters, or an empty string. */
+    /** Returns sentences that name the nodes of different clusters, or an empty string. */
     public String problem() {
         ClusterId own = id();
         if (own == null) {
@@ -259,11 +253,9 @@ public final class ClusterIdentity {
         }
         return "The data folder of "
                 + self
-                + ", "
-                + folder
-                + ", belongs to another cluster than that of "
+                + " belongs to another cluster than that of "
                 + NodeId.list(foreign)
-                + ", so these nodes exchange nothing."
+                + ", so these nodes exchange nothing. Their logs name the folders."
                 + ADVICE;
     }
 

@@ -1,0 +1,165 @@
+package dev.minidynamo.config;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.env.OriginTrackedMapPropertySource;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.util.PlaceholderResolutionException;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Ends the start if the user has tried to set a credential, but the server would not ask for that
+ * credential as it was typed. No error of this class contains a value.
+ */
+public final class CredentialCheck {
+
+    private static final List<String> CREDENTIALS =
+            List.of("dynamo.secret", "dynamo.other-secret", "dynamo.api-token");
+
+    private static final String CREDENTIAL = "(other[^a-z]?)?secret|api[^a-z]?token";
+    private static final String PREFIXED =
+            "dynamo[^a-z]*(" + CREDENTIAL + "|token|password|api[^a-z]?key)";
+
+    /** Matches the variables that are meant as a credential, and not those of other programs. */
+    private static final Pattern VARIABLE = Pattern.compile("(?i)^[^a-z]*(mini.?)?" + PREFIXED);
+
+    /** Also matches a credential at a wrong level of a file, such as {@code secret} alone. */
+    private static final Pattern PROPERTY =
+            Pattern.compile("(?i)" + PREFIXED + "|^(" + CREDENTIAL + ")$");
+
+    /**
+     * Matches a name and a value that result from a line in another syntax than that of its file.
+     * For example, YAML reads {@code secret:x} below {@code dynamo:} as the value of {@code
+     * dynamo}, and Spring calls the value {@code document} if a file has only such lines.
+     */
+    private static final Pattern MISREAD_LINE =
+            Pattern.compile("(?is)(dynamo|document|export)=.*(secret|token).*");
+
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{[\\w.-]+}");
+
+    private CredentialCheck() {}
+
+    /** A property whose name looks like that of a credential. */
+    private record Attempt(String shownName, String value) {}
+
+    /** Whether the name of a variable or a flag looks like that of a credential. */
+    static boolean isCredential(String name) {
+        return VARIABLE.matcher(name).find();
+    }
+
+    /** Throws a {@link CommandException} if a credential would be ignored or changed. */
+    public static void check(ConfigurableEnvironment environment) {
+        Map<String, String> used = new HashMap<>();
+        List<Attempt> unread = new ArrayList<>();
+        for (PropertySource<?> source : environment.getPropertySources()) {
+            if (!(source instanceof EnumerablePropertySource<?> listed)) {
+                continue;
+            }
+            boolean variables = source instanceof SystemEnvironmentPropertySource;
+            for (String name : listed.getPropertyNames()) {
+                Matcher similar = (variables ? VARIABLE : PROPERTY).matcher(name);
+                if (similar.find()) {
+                    String credential = readAs(name, source);
+                    if (credential != null) {
+                        used.computeIfAbsent(credential, _ -> text(name, source, environment));
+                    } else {
+                        // In a file, the rest of the name can be the value, as in "secret: {x}".
+                        boolean whole = variables || similar.end() == name.length();
+                        String shown = whole ? name : name.substring(0, similar.end()) + "...";
+                        unread.add(new Attempt(shown, String.valueOf(source.getProperty(name))));
+                    }
+                } else if (source instanceof OriginTrackedMapPropertySource
+                        && MISREAD_LINE.matcher(name + "=" + source.getProperty(name)).matches()) {
+                    throw new CommandException(
+                            "a file has a credential in a line that is not a setting; write"
+                                    + " \"dynamo.secret: VALUE\", with a space after the colon.");
+                }
+            }
+        }
+        for (Attempt attempt : unread) {
+            // A file may refer to such a name, as in "secret: ${DYNAMO_SECRET_VALUE}".
+            if (!used.containsValue(attempt.value())) {
+                throw new CommandException(
+                        attempt.shownName()
+                                + " looks like a credential, but would be ignored. Set the variable"
+                                + " DYNAMO_SECRET or DYNAMO_API_TOKEN, or give dynamo.secret or"
+                                + " dynamo.api-token one value in application.yaml, in quotes. To"
+                                + " read the secret from the file /run/secrets/dynamo.secret, set"
+                                + " SPRING_CONFIG_IMPORT=configtree:/run/secrets/.");
+            }
+        }
+    }
+
+    /** Returns the credential for which Spring takes a name in this source, or null. */
+    private static @Nullable String readAs(String name, PropertySource<?> source) {
+        Map<String, Object> alone = Map.of(name, "");
+        ConfigurationPropertySource spring =
+                Objects.requireNonNull(
+                        ConfigurationPropertySource.from(
+                                source instanceof SystemEnvironmentPropertySource
+                                        ? new SystemEnvironmentPropertySource(
+                                                source.getName(), alone)
+                                        : new MapPropertySource(source.getName(), alone)));
+        for (String credential : CREDENTIALS) {
+            if (spring.getConfigurationProperty(ConfigurationPropertyName.of(credential)) != null) {
+                return credential;
+            }
+        }
+        return null;
+    }
+
+    /** Returns the value that the server will require. YAML reads 0123 as 83, and on as true. */
+    private static String text(
+            String name, PropertySource<?> source, ConfigurableEnvironment environment) {
+        String text =
+                source.getProperty(name) instanceof CharSequence typed ? typed.toString() : "";
+        if (!SettingsBinder.isPlainText(source)) {
+            text = resolved(name, text, source, environment);
+        }
+        if (text.isBlank()) {
+            throw new CommandException(
+                    name + " is empty or is not text; put its value in quotes, or remove it.");
+        }
+        return text;
+    }
+
+    /**
+     * Replaces the placeholders in a value. Outside YAML and properties files, only a whole value
+     * can be a placeholder, because a generated secret may contain one by chance.
+     */
+    private static String resolved(
+            String name,
+            String text,
+            PropertySource<?> source,
+            ConfigurableEnvironment environment) {
+        try {
+            String resolved = environment.resolveRequiredPlaceholders(text);
+            if (resolved.equals(text)
+                    || source instanceof OriginTrackedMapPropertySource
+                    || PLACEHOLDER.matcher(text).matches()) {
+                return resolved;
+            }
+        } catch (PlaceholderResolutionException e) {
+            // In any other case, the name that the exception shows is a part of the credential.
+            if (text.equals("${" + e.getPlaceholder() + "}")) {
+                throw e;
+            }
+        }
+        throw new CommandException(
+                name
+                        + " contains a ${...} that cannot be replaced; set the variable that it"
+                        + " names, or choose a value without these characters.");
+    }
+}
