@@ -4,7 +4,7 @@
 const NAME = "keys-draft";
 
 /** The hidden fields are kept too, so that the next Save is still checked against the value from which the text began. */
-const FIELDS = ["name", "value", "type", "expiry", "seconds", "ifUnchanged", "seen", "seenElsewhere", "expiresAt", "mapping", "shownType"];
+const FIELDS = ["name", "fromFile", "value", "type", "expiry", "seconds", "ifUnchanged", "seen", "seenElsewhere", "expiresAt", "mapping", "shownType"];
 
 /** @typedef {{ action: string, fields: Record<string, string | boolean> }} Draft */
 

@@ -60,7 +60,16 @@ function showOpenRow() {
 function guard(form) {
   let unsaved = "unsaved" in form.dataset;
   form.addEventListener("input", () => (unsaved = true));
-  form.addEventListener("submit", () => (unsaved = false));
+  form.addEventListener("submit", () => {
+    unsaved = false;
+    lock(form, true);
+  });
+  // The editor is in use again if the user stops the request, or comes back to this page.
+  window.navigation?.addEventListener("navigateerror", () => {
+    unsaved ||= form.inert;
+    lock(form, false);
+  });
+  addEventListener("pageshow", ({ persisted }) => persisted && lock(form, false));
   keepDraft(form, () => (unsaved = true));
   addEventListener("beforeunload", (event) => unsaved && event.preventDefault());
   // A download in this tab would count as leaving the page.
@@ -69,6 +78,16 @@ function guard(form) {
   const name = form.querySelector("#key-name");
   name?.focus();
   name?.setSelectionRange(name.value.length, name.value.length);
+}
+
+/**
+ * The answer to Save replaces the page, so the editor takes no input while it waits for that answer.
+ * @param {HTMLFormElement} form
+ * @param {boolean} saving
+ */
+function lock(form, saving) {
+  form.inert = saving;
+  document.getElementById("saving").textContent = saving ? "Saving…" : "";
 }
 
 /**
@@ -86,16 +105,19 @@ function rename(input, file) {
  * Enters the type of a chosen file, so that the user sees it before saving. A type that the user has entered stays.
  * @param {HTMLFormElement} form
  */
-function followFile({ elements: { file: input, type, shownType, value } }) {
+function followFile({ elements: { fromFile, file: input, keptFile, type, shownType } }) {
   const ofValue = shownType.value;
   let suggested = ofValue;
-  input.addEventListener("change", () => {
-    const [file] = input.files;
+  const update = () => {
+    input.disabled = !fromFile.checked;
+    const [file] = fromFile.checked ? input.files : [];
     if (file?.name.endsWith("\\")) rename(input, file);
     input.setCustomValidity(file?.size > MAX_FILE_BYTES ? "This file is too large for a value." : "");
-    if (value) value.readOnly = Boolean(file);
+    if (keptFile) keptFile.parentElement.hidden = Boolean(file);
     const next = file ? file.type || "application/octet-stream" : ofValue;
     if (type.value === suggested) type.value = next;
     suggested = shownType.value = next;
-  });
+  };
+  input.addEventListener("change", update);
+  fromFile.addEventListener("change", update);
 }

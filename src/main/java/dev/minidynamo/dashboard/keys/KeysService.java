@@ -13,6 +13,7 @@ import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.ServerAnswer;
 import dev.minidynamo.client.bulk.KeyExport;
+import dev.minidynamo.dashboard.cluster.ClusterAvailability;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
@@ -68,6 +69,10 @@ public class KeysService {
 
     public static final String BELOW_QUORUM =
             "Too few nodes answered for the usual read, so this may be old or incomplete.";
+
+    private static final String TOO_FEW_NODES =
+            "Too many nodes were down, cut off or catching up. Try again when all nodes are up and"
+                + " connected.";
 
     private final ClusterPoller poller;
     private final NodeClient http;
@@ -150,6 +155,11 @@ public class KeysService {
         return client(MAX_PATIENT_ATTEMPTS);
     }
 
+    /** Returns a client that does not repeat a request, for a page that waits for the result. */
+    public KeyClient client() {
+        return client(1);
+    }
+
     private KeyClient client(int maxAttempts) {
         return new KeyClient(
                 http,
@@ -160,7 +170,7 @@ public class KeysService {
 
     public ServerAnswer ask(Function<KeyClient, ServerAnswer> request) {
         try {
-            return request.apply(client(1));
+            return request.apply(client());
         } catch (ClientException noAnswer) {
             throw noAnswer.kind() == ClientException.Kind.UNREACHABLE
                     ? new KeysException("No node answered.")
@@ -168,7 +178,7 @@ public class KeysService {
         }
     }
 
-    public static <T> T parse(ServerAnswer answer, Class<T> type) {
+    public <T> T parse(ServerAnswer answer, Class<T> type) {
         T body = answer.http().as(type);
         if (body == null) {
             throw failure(answer);
@@ -178,9 +188,10 @@ public class KeysService {
 
     /**
      * Converts a node's refusal to an exception. Its message says what the refusal means for the
-     * user, followed by the node's own reason.
+     * user, followed by the node's own reason. If nodes are missing, the page gives its own advice
+     * instead, because the node's advice is for clients that can choose another node.
      */
-    public static KeysException failure(ServerAnswer answer) {
+    public KeysException failure(ServerAnswer answer) {
         JsonNode problem = answer.http().as(JsonNode.class);
         boolean open =
                 problem != null && problem.path("outcome").asString("").equals("indeterminate");
@@ -197,12 +208,13 @@ public class KeysService {
                                             + " take effect."
                                     : "The cluster could not do this.";
                 };
-        return new KeysException(
-                meaning
-                        + " "
-                        + answer.http()
+        String reason =
+                answer.status() == HTTP_UNAVAILABLE && lacksNodes()
+                        ? TOO_FEW_NODES
+                        : answer.http()
                                 .refusal(answer.server().name())
-                                .replaceFirst("[^.]$", "$0."));
+                                .replaceFirst("[^.]$", "$0.");
+        return new KeysException(meaning + " " + reason);
     }
 
     /**
@@ -210,13 +222,12 @@ public class KeysService {
      * failed and what to do, followed by the details from the client.
      */
     public KeysException explain(ClientException failure) {
-        ClusterSnapshot snapshot = poller.snapshot();
-        String meaning =
-                snapshot.availability().spareForLists() < 0
-                                || !snapshot.availability().takesWrites()
-                        ? "Too many nodes were down, cut off or catching up to reach every key."
-                                + " Try again when all nodes are up and connected."
-                        : "The cluster could not do this.";
+        String meaning = lacksNodes() ? TOO_FEW_NODES : "The cluster could not do this.";
         return new KeysException(meaning + " Details: " + failure.sentence());
+    }
+
+    private boolean lacksNodes() {
+        ClusterAvailability availability = poller.snapshot().availability();
+        return availability.spareForLists() < 0 || !availability.takesWrites();
     }
 }

@@ -174,7 +174,7 @@ class DashboardUseIT extends DashboardFixture {
 
         page.locator("#save").click();
 
-        seen(page.locator("#key .message")).containsText("412: a write through n2 had replaced");
+        seen(page.locator("#key .message")).containsText("refused the condition with 412");
         seen(page.locator(".stored .value")).hasText("6");
         seen(page.locator("#if-unchanged")).isChecked();
         page.locator("#key-value").fill("7");

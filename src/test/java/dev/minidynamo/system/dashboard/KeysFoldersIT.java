@@ -120,6 +120,7 @@ class KeysFoldersIT extends DashboardFixture {
         seen(page.locator(".deletion")).containsText("Delete 3,000 keys in towns/?");
         assertThat(violations(page)).isEmpty();
         cluster.put("n1", "towns/later", "stays");
+        page.getByLabel("Delete although n3 cannot be heard").check();
         page.locator("#delete-folder-confirmed").click();
         seen(page.locator("#job .message")).containsText("Deleted 3,000 keys. Kept 1 key");
         assertThat(listed("town"))
@@ -173,6 +174,34 @@ class KeysFoldersIT extends DashboardFixture {
         assertThat(cluster.get("n1", "split/saved?r=3")).isEqualTo("stew");
         assertThat(cluster.get("n1", "split/new?r=3")).isEqualTo("cake");
         assertThat(cluster.get("n1", "split/deleted?r=3")).isNull();
+    }
+
+    @Test
+    void aFolderIsDeletedInASplitOnlyIfTheUserConfirmsThat() {
+        assertThat(cluster.put("n1", "apart/a?w=3", "old")).isEqualTo(204);
+        String question = cluster.dashboardUrl() + "/keys?prefix=apart/&deleteFolder";
+        page = chromium.open(question);
+        seen(page.locator("#although")).hasCount(0);
+        control("split");
+        try {
+            cluster.awaitDown("n2", "n1");
+            seen(page.locator("#node-n1")).hasAttribute("data-condition", "cut-off");
+            assertThat(cluster.put("n1", "apart/a?w=1", "new")).isEqualTo(204);
+
+            page.locator("#delete-folder-confirmed").click();
+            seen(page.locator("#job .message")).containsText("because n1 could not be heard");
+            assertThat(cluster.get("n2", "apart/a")).isEqualTo("old");
+
+            page.navigate(question);
+            seen(page.locator("#unheard")).containsText("n1 cannot be heard. An export lacks");
+            seen(page.locator(".deletion:invalid")).isVisible();
+            assertThat(violations(page)).isEmpty();
+            page.locator("#although").check();
+            page.locator("#delete-folder-confirmed").click();
+            seen(page.locator("#job .message")).containsText("Deleted 1 key.");
+        } finally {
+            cluster.heal();
+        }
     }
 
     private static void control(String action) {

@@ -12,6 +12,8 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+import com.microsoft.playwright.options.BoundingBox;
 import com.microsoft.playwright.options.FilePayload;
 
 import dev.minidynamo.api.EncodedKey;
@@ -366,17 +368,15 @@ class KeysPageIT {
         file[7] = -1;
         open("new");
         page.locator("#key-name").fill("new/file");
-        page.locator("#key-file")
-                .setInputFiles(
-                        new FilePayload("a.pdf", "application/pdf", new byte[file.length + 1]));
+        upload(new FilePayload("a.pdf", "application/pdf", new byte[file.length + 1]));
         save("The value is too large.");
-        page.locator("#key-file").setInputFiles(new FilePayload("a.pdf", "application/pdf", file));
+        upload(new FilePayload("a.pdf", "application/pdf", file));
         page.locator("#key-name").fill("twin");
         save("This key already had a value.");
-        seen(page.locator(".kept")).containsText("a.pdf, 1.0 MiB");
+        seen(page.locator("#kept-file")).containsText("a.pdf, 1.0 MiB");
         open("new");
         page.locator("#key-name").fill("new/file");
-        page.locator("#key-file").setInputFiles(new FilePayload("a.pdf", "application/pdf", file));
+        upload(new FilePayload("a.pdf", "application/pdf", file));
         page.locator("#key-expiry").selectOption("other");
         save("The time until expiry must be");
         page.locator("#key-expiry").selectOption("never");
@@ -413,6 +413,82 @@ class KeysPageIT {
         assertThat(cluster.get("n1", "user/402/name")).isEqualTo("once");
         save("Saved.");
         change("user/402/name", "once");
+    }
+
+    @Test
+    void aConditionalSaveThatIsSentTwiceSaysThatTheValueIsStored() {
+        openKey("user/406/name");
+        editor().fill("once");
+        page.locator("#if-unchanged").check();
+        page.evaluate(
+                "fetch(editor.action, {method: 'POST', body: new FormData(editor), redirect:"
+                    + " 'manual'})");
+
+        save("The key already has this value");
+
+        seen(message()).not().containsText("Nothing was changed");
+        change("user/406/name", "once");
+    }
+
+    @Test
+    void nothingCanBeTypedDuringASlowSaveUnlessItIsStopped() {
+        openKey("user/407/name");
+        editor().fill("sent");
+        // Playwright cannot look at a page that is being left, so the page reports by itself.
+        page.evaluate(
+                """
+                addEventListener('keyup', ({ key }) => {
+                  if (key !== 'Escape') return;
+                  window.whileSaving = [editor.elements.value.value, saving.textContent];
+                  stop();
+                })\
+                """);
+        List<Route> held = new ArrayList<>();
+        page.route("**/keys?*", held::add);
+        BoundingBox text = editor().boundingBox();
+        BoundingBox save = page.locator("#save").boundingBox();
+
+        page.mouse().click(save.x + 9, save.y + 9);
+        page.waitForCondition(() -> !held.isEmpty());
+        page.mouse().click(text.x + 99, text.y + 99);
+        page.keyboard().type("lost");
+        page.keyboard().press("Escape");
+
+        assertThat(page.waitForFunction("window.whileSaving").jsonValue())
+                .isEqualTo(List.of("sent", "Saving…"));
+        seen(page.locator("#saving")).isEmpty();
+        page.unrouteAll();
+        editor().click();
+        page.keyboard().type(" and kept");
+        save("Saved.");
+        change("user/407/name", "sent and kept");
+    }
+
+    @Test
+    void afterAConflictTheTextOrTheFileIsStoredWhicheverIsShown() {
+        for (boolean script : List.of(true, false)) {
+            String key = script ? "user/408/name" : "user/409/name";
+            page =
+                    chromium.open(
+                            cluster.dashboardUrl() + "/keys?key=" + key,
+                            new Browser.NewContextOptions().setJavaScriptEnabled(script));
+            editor().fill("typed first");
+            page.locator("#from-file").check();
+            save("Choose a file.");
+            upload(new FilePayload("a.txt", "text/plain", "file".getBytes(UTF_8)));
+            cluster.put("n1", key, "theirs");
+            save("This key was written since you opened it.");
+            seen(page.locator("#kept-file")).isVisible();
+            seen(editor()).isHidden();
+
+            page.locator("#from-file").uncheck();
+            seen(page.locator("#kept-file")).isHidden();
+            seen(editor()).hasValue("typed first");
+            editor().fill("merged");
+            save("Saved.");
+
+            change(key, "merged");
+        }
     }
 
     @Test
@@ -509,14 +585,11 @@ class KeysPageIT {
                     chromium.open(
                             cluster.dashboardUrl() + "/keys?key=" + key,
                             new Browser.NewContextOptions().setJavaScriptEnabled(script));
-            page.locator("#key-file")
-                    .setInputFiles(
-                            new FilePayload(
-                                    script ? "a\\" : "a", "text/x-conf", "é".getBytes(UTF_8)));
+            upload(new FilePayload(script ? "a\\" : "a", "text/x-conf", "é".getBytes(UTF_8)));
             save("Saved.");
             expect(key, "é", "text/x-conf");
         }
-        page.locator("#key-file").setInputFiles(new FilePayload("a\\", "a/b", new byte[1]));
+        upload(new FilePayload("a\\", "a/b", new byte[1]));
         assertThat(
                         page.waitForResponse(
                                         response -> response.request().method().equals("POST"),
@@ -646,8 +719,10 @@ class KeysPageIT {
         open("prefix=twin&key=twin");
         seen(message()).containsText("may be old or incomplete");
         seen(rows()).hasCount(5);
+        seen(page.locator("#cluster-health")).containsText("writes are refused");
         editor().fill("my text");
-        save("The cluster could not do this. n1 says:");
+        save("The cluster could not do this. Too many nodes were down");
+        seen(message().first()).not().containsText("another node");
         seen(editor()).hasValue("my text");
         assertThat(cluster.log("agent")).doesNotContain("Exception");
 
@@ -696,6 +771,11 @@ class KeysPageIT {
         seen(message().first()).containsText(answer);
         // Waits for the script of the next form, which moves the caret and watches the file input.
         page.waitForLoadState();
+    }
+
+    private void upload(FilePayload file) {
+        page.locator("#from-file").check();
+        page.locator("#key-file").setInputFiles(file);
     }
 
     private Download download(Locator link) {

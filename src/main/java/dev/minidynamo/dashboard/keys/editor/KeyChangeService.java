@@ -3,6 +3,7 @@ package dev.minidynamo.dashboard.keys.editor;
 import dev.minidynamo.client.NodeClient.Body;
 import dev.minidynamo.dashboard.keys.KeysException;
 import dev.minidynamo.dashboard.keys.editor.ChangeOutcome.Done;
+import dev.minidynamo.dashboard.keys.editor.ChangeOutcome.Outdated;
 import dev.minidynamo.dashboard.keys.editor.ChangeOutcome.Refusal;
 import dev.minidynamo.store.model.Cell;
 
@@ -52,13 +53,13 @@ public class KeyChangeService {
         // equal. Two clients that both raise a counter from 5 to 6 must not both be told that it
         // was saved.
         boolean conditionDecides = changed && form.isConditional();
-        if (base != null && stored.values().size() == 1 && !conditionDecides) {
-            if (changed && value.isRepetitionOf(base)) {
-                return new Done("Saved.");
-            }
-            if (value.isSameAs(base)) {
-                return new Done("Nothing has changed, so nothing was written.");
-            }
+        StoredValue only = stored.values().size() == 1 ? base : null;
+        boolean isStored = changed && only != null && value.isRepetitionOf(only);
+        if (isStored && !conditionDecides) {
+            return new Done("Saved.");
+        }
+        if (only != null && value.isSameAs(only) && !conditionDecides) {
+            return new Done("Nothing has changed, so nothing was written.");
         }
         UnreadWrite elsewhere = editor.unreadWrite(stored);
         if (hasNews(stored, elsewhere, form)) {
@@ -72,7 +73,14 @@ public class KeyChangeService {
             return new Refusal(
                     Refusal.Kind.INVALID_JSON, jsonProblem + " Nothing was saved." + note, form);
         }
-        return editor.write(stored, form, value);
+        ChangeOutcome outcome = editor.write(stored, form, value);
+        if (outcome instanceof Outdated && isStored) {
+            return new Outdated(
+                    "The key already has this value, so the nodes refused the condition with 412."
+                            + " Either you have sent this form twice, or another client has"
+                            + " written the same value.");
+        }
+        return outcome;
     }
 
     public ChangeOutcome delete(StoredKey stored, ValueForm form) {

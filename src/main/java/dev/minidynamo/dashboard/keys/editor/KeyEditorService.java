@@ -77,21 +77,21 @@ public class KeyEditorService {
         if (!answer.succeeded()) {
             throw new KeysException(
                     "Nothing was changed, because a condition needs a strict read. "
-                            + KeysService.failure(answer).sentence());
+                            + keys.failure(answer).sentence());
         }
         return storedKey(key, answer, "");
     }
 
-    private static StoredKey storedKey(EncodedKey key, ServerAnswer answer, String caveat) {
+    private StoredKey storedKey(EncodedKey key, ServerAnswer answer, String caveat) {
         List<StoredValue> values =
                 switch (answer.status()) {
                     case HTTP_OK -> List.of(StoredValue.of(answer.http()));
                     case HTTP_MULT_CHOICE ->
-                            KeysService.parse(answer, MultipleChoices.class).values.stream()
+                            keys.parse(answer, MultipleChoices.class).values.stream()
                                     .map(StoredValue::of)
                                     .toList();
                     case HTTP_NOT_FOUND -> List.of();
-                    default -> throw KeysService.failure(answer);
+                    default -> throw keys.failure(answer);
                 };
         return new StoredKey(key, answer.server().name(), values, answer.context(), caveat);
     }
@@ -123,7 +123,7 @@ public class KeyEditorService {
         }
         ExplainResponse response = seen == null ? null : answer.as(ExplainResponse.class);
         if (seen == null || response == null) {
-            throw KeysService.failure(answer);
+            throw keys.failure(answer);
         }
         String why = ResponseExplainer.failedConditionalWrite(seen, response).headline();
         return answer.conditionFailed()

@@ -5,6 +5,7 @@ import dev.minidynamo.client.ClientException;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.bulk.KeyDeletion;
+import dev.minidynamo.client.bulk.KeyLister;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.keys.KeyCount;
 import dev.minidynamo.dashboard.keys.KeyListing;
@@ -18,6 +19,7 @@ import dev.minidynamo.store.storage.index.KeyFolderPage;
 import org.springframework.stereotype.Service;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 
@@ -60,8 +62,28 @@ public class FolderDeletion {
         }
     }
 
-    /** Starts to delete the keys that were counted; throws a {@code KeysException} if it cannot. */
-    public KeyJob start(String id, KeysAddress address, KeyDeletion.Count counted) {
+    /**
+     * Returns the members that an export or a deletion would not hear now. The result is empty if
+     * the keys cannot be listed at all, because a deletion then fails too.
+     */
+    public List<String> unheard(EncodedKey prefix) {
+        KeyClient client = keys.client();
+        try {
+            new KeyLister(client, KeyQuery.NONE.complete()).forEachPage(prefix.bytes(), 1, _ -> {});
+            return client.gaps().members();
+        } catch (ClientException noList) {
+            return List.of();
+        }
+    }
+
+    /**
+     * Starts to delete the keys that were counted; throws a {@code KeysException} if it cannot.
+     *
+     * @param unheard the members without which the user has agreed to delete. If any other member
+     *     cannot be heard, the deletion stops
+     */
+    public KeyJob start(
+            String id, KeysAddress address, KeyDeletion.Count counted, List<String> unheard) {
         EncodedKey prefix = address.prefix();
         EncodedKey parent =
                 KeysAddress.ofBytes(
@@ -70,27 +92,36 @@ public class FolderDeletion {
                 id,
                 "Delete " + prefix.visible(),
                 address.list(parent),
-                job -> () -> run(job, prefix, counted));
+                job -> () -> run(job, prefix, counted, unheard));
     }
 
-    private KeyJob.Result run(KeyJob job, EncodedKey prefix, KeyDeletion.Count counted) {
+    private KeyJob.Result run(
+            KeyJob job, EncodedKey prefix, KeyDeletion.Count counted, List<String> unheard) {
         KeyClient client = keys.patientClient();
         try {
-            return locks.withFolder(prefix, () -> delete(client, job, prefix, counted))
+            return locks.withFolder(prefix, () -> delete(client, job, prefix, counted, unheard))
                     .withWarningsOf(client);
-        } catch (KeysException busy) {
-            return new KeyJob.Result(false, busy.sentence());
+        } catch (KeysException refused) {
+            return new KeyJob.Result(false, refused.sentence());
         }
     }
 
     private KeyJob.Result delete(
-            KeyClient client, KeyJob job, EncodedKey prefix, KeyDeletion.Count counted) {
+            KeyClient client,
+            KeyJob job,
+            EncodedKey prefix,
+            KeyDeletion.Count counted,
+            List<String> unheard) {
+        job.report("No key deleted so far.", 0, counted.keys());
         try {
             KeyDeletion.Result result =
                     new KeyDeletion(client, KeyQuery.NONE)
                             .delete(
                                     prefix.bytes(),
-                                    counted.selection(),
+                                    entry -> {
+                                        requireHeard(client, unheard, job);
+                                        return counted.selection().test(entry);
+                                    },
                                     deleted -> {
                                         job.report(
                                                 DisplayFormat.count(deleted, "key")
@@ -113,6 +144,17 @@ public class FolderDeletion {
             return new KeyJob.Result(false, "The deletion was stopped. " + job.progress());
         } catch (ClientException failure) {
             return new KeyJob.Result(false, keys.explain(failure).sentence());
+        }
+    }
+
+    /** Stops the deletion if a list has missed a member about which the user was not asked. */
+    private static void requireHeard(KeyClient client, List<String> unheard, KeyJob job) {
+        List<String> missed = client.gaps().members();
+        if (!unheard.containsAll(missed)) {
+            throw new KeysException(
+                    "The deletion was stopped, because %s could not be heard. To go on, delete the folder again. %s"
+                            .formatted(DisplayFormat.list(missed), job.progress())
+                            .strip());
         }
     }
 }

@@ -7,6 +7,8 @@ import dev.minidynamo.dashboard.keys.KeysAddress;
 import dev.minidynamo.dashboard.live.NodeHead;
 import dev.minidynamo.store.model.Cell;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 
 /**
@@ -25,6 +27,11 @@ public record KeyListRow(
         String written,
         List<KeyShareCell> cells) {
 
+    /** Longer names are shortened in the middle, so that a row takes only a few lines. */
+    private static final int MAX_NAME_CHARACTERS = 48;
+
+    private static final int MAX_PARENT_CHARACTERS = 24;
+
     static KeyListRow of(
             KeyListing.Row row, KeysAddress address, List<NodeHead> nodes, long nowMillis) {
         KeyCount count = row.count();
@@ -38,6 +45,20 @@ public record KeyListRow(
                         + DisplayFormat.bytes(count.tally().bytes()),
                 DisplayFormat.ago(count.tally().newestMillis(), nowMillis),
                 KeyShareCell.all(nodes, count, row.folder()));
+    }
+
+    public String parent() {
+        return DisplayFormat.shortened(listed.parent(), MAX_PARENT_CHARACTERS);
+    }
+
+    public String name() {
+        return DisplayFormat.shortened(listed.name(), MAX_NAME_CHARACTERS);
+    }
+
+    /** Returns the whole key if the row shortens it, and otherwise null. */
+    public @Nullable String title() {
+        String whole = listed.parent() + listed.name();
+        return whole.equals(parent() + name()) ? null : whole;
     }
 
     private static String expiry(long atMillis, long nowMillis) {

@@ -29,6 +29,7 @@ import org.springframework.web.bind.annotation.ResponseBody;
 import org.springframework.web.servlet.ModelAndView;
 
 import java.io.IOException;
+import java.util.List;
 
 /**
  * Serves the long-running jobs of the page Keys: an import, the deletion of a folder, and their
@@ -137,18 +138,23 @@ class KeysJobController {
 
     /**
      * Starts to delete a folder. {@code count} is the number of keys that the user has confirmed,
-     * and {@code newest} is the time of their newest write. Keys with a later write are kept.
+     * and {@code newest} is the time of their newest write. Keys with a later write are kept. For
+     * {@code unheard}, see {@link FolderDeletion#start}.
      */
     @PostMapping(path = "/keys", params = "deleteFolder")
     ModelAndView deleteFolder(
-            @RequestParam String start, @RequestParam long count, @RequestParam long newest) {
+            @RequestParam String start,
+            @RequestParam long count,
+            @RequestParam long newest,
+            @RequestParam(defaultValue = "") List<String> unheard) {
         KeysAddress address = frame.address();
         if (address.view() != KeysAddress.View.DELETE_FOLDER) {
             throw new KeysException("The prefix of the folder is missing.");
         }
         try {
             return KeysPageFrame.redirect(
-                    folders.start(start, address, new KeyDeletion.Count(count, newest)).address());
+                    folders.start(start, address, new KeyDeletion.Count(count, newest), unheard)
+                            .address());
         } catch (KeysException e) {
             return frame.done(address.toString(), false, e.sentence());
         }

@@ -135,22 +135,27 @@ class KeysPageController {
     }
 
     /**
-     * Saves or deletes a key. If an earlier submission of this form was refused, {@code keptFile}
-     * is the id of the file that was uploaded with it.
+     * Saves or deletes a key. With {@code fromFile}, the editor has shown a file instead of its
+     * text, so the file is the value. If an earlier submission of this form was refused, {@code
+     * keptFile} is the id of the file that was uploaded with it.
      */
     @PostMapping("/keys")
     ModelAndView change(
             ValueForm form,
+            @RequestParam(defaultValue = "false") boolean fromFile,
             @RequestParam(required = false) @Nullable Part file,
             @RequestParam(defaultValue = "") String keptFile,
             @RequestParam(required = false) @Nullable String anyway)
             throws IOException {
         KeysAddress address = frame.address();
-        Body upload = KeysPageFrame.chosen(file);
+        Body upload = fromFile ? KeysPageFrame.chosen(file) : null;
         Upload kept = null;
         ModelAndView result;
         try {
-            if (upload == null && !keptFile.isEmpty()) {
+            if (fromFile && upload == null) {
+                if (keptFile.isEmpty()) {
+                    throw new KeysException("Choose a file. Nothing was saved.");
+                }
                 kept = uploads.get(keptFile);
                 upload = kept.body();
             }
@@ -173,7 +178,7 @@ class KeysPageController {
                         "notice", new Notice(false, e.sentence() + " Choose the file again."));
             }
         }
-        return result.addObject("keptFile", kept);
+        return result.addObject("fromFile", fromFile).addObject("keptFile", kept);
     }
 
     private static EncodedKey newKey(String name) {
@@ -290,7 +295,8 @@ class KeysPageController {
         }
         if (address.view() == KeysAddress.View.DELETE_FOLDER && list.listing() != null) {
             try {
-                page.addObject("toDelete", folders.count(address.prefix(), list.listing()));
+                page.addObject("toDelete", folders.count(address.prefix(), list.listing()))
+                        .addObject("unheard", folders.unheard(address.prefix()));
             } catch (KeysException e) {
                 page.addObject("notice", new Notice(false, e.sentence()));
             }

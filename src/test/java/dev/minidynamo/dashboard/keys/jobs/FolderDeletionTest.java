@@ -13,6 +13,7 @@ import dev.minidynamo.dashboard.keys.KeysService;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.List;
 import java.util.function.Supplier;
 
 class FolderDeletionTest {
@@ -29,7 +30,11 @@ class FolderDeletionTest {
 
         KeyJob job =
                 new FolderDeletion(mock(KeysService.class), new KeyJobs(), busy)
-                        .start("1", KeysAddress.parse("prefix=shop/"), new KeyDeletion.Count(1, 1));
+                        .start(
+                                "1",
+                                KeysAddress.parse("prefix=shop/"),
+                                new KeyDeletion.Count(1, 1),
+                                List.of());
 
         await().until(() -> job.result() != null);
         assertThat(job.result()).isEqualTo(new KeyJob.Result(false, "No turn for shop/."));

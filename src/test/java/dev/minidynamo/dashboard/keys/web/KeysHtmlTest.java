@@ -195,6 +195,16 @@ class KeysHtmlTest extends AbstractDashboardTest {
     }
 
     @Test
+    void aLongKeyIsShortenedInTheMiddle() {
+        String key = "first" + "x".repeat(1_015) + "last";
+
+        var link = list("", row(key, Map.of(), Map.of())).select("#list-rows a");
+
+        assertThat(link.text()).matches("firstx+…x+last").hasSizeLessThan(50);
+        assertThat(link.attr("title")).isEqualTo(key);
+    }
+
+    @Test
     void aListThatHasNotChangedIsNotRenderedAgain() {
         Supplier<Count> count = counted(null, null, folder(WHOLE));
 
