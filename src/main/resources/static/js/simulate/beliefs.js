@@ -1,4 +1,6 @@
 // What each node thinks of the others, as a table with a bar for the suspicion.
+import { shownNodes } from "./places.js";
+
 const MOST = 2.5;
 
 export function showBeliefs(place, film, event) {
@@ -8,11 +10,12 @@ export function showBeliefs(place, film, event) {
   const title = document.createElement("caption");
   title.textContent = "What each node thinks of the others";
   table.append(title);
-  table.append(row("th", ["node", ...film.nodes]));
-  states.forEach((state, node) => {
+  const nodes = shownNodes(film, event);
+  table.append(row("th", ["node", ...nodes.map((node) => film.nodes[node])]));
+  nodes.forEach((node) => {
     const line = row("td", []);
     line.append(cell("th", `${film.nodes[node]} thinks`));
-    film.nodes.forEach((_, other) => line.append(belief(state.beliefs[other], node === other, !film.scenes)));
+    nodes.forEach((other) => line.append(belief(states[node].beliefs[other], node === other, !film.scenes)));
     table.append(line);
   });
   place.replaceChildren(table);

@@ -40,5 +40,9 @@ export function film(recording) {
   const clients = [...new Set(senders.values())].filter(Boolean);
   const clientOf = (message) => senders.get(message) ?? "";
 
-  return { ...recording, clients, clientOf, last, timeOf, momentOf, progress, underWay };
+  // The notes of real nodes also name nodes that had left before the recording began.
+  const takesPart = (node) => events.some(({ states }) => recording.states[states[node]].condition !== "absent") || messages.some(({ from, to }) => from === node || to === node);
+  const participants = [...recording.nodes.keys()].filter(takesPart);
+
+  return { ...recording, participants, clients, clientOf, last, timeOf, momentOf, progress, underWay };
 }

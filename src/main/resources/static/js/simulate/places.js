@@ -6,6 +6,8 @@ export const NO_RING = -1;
 
 export const LOG_SIZE = 800;
 
+const CLIENT_ROOM = 90;
+
 export const RACE_SIZE = { width: 900, height: 740 };
 
 // The nodes are in the order of the key's preference list, so that each client stands beside its coordinator.
@@ -37,13 +39,24 @@ function placeAboveLog(film, node) {
   return { x: 62 + (676 * place) / (others - 1), y: 60, r: 54 };
 }
 
+/** Returns the nodes to show after an event. A replay leaves out those that have left or have yet to join. */
+export const shownNodes = (film, event) => [...film.nodes.keys()].filter((node) => !film.scenes || film.states[film.events[event].states[node]].condition !== "absent");
+
+/** Returns the place of the cross on a cut link: its middle, or the nearest place that the client does not cover. */
+export function placeOfCross(film, from, to) {
+  const [x, y] = [(from.x + to.x) / 2, (from.y + to.y) / 2];
+  if (showsRace(film) || showsLog(film)) return { x, y };
+  const aside = Math.sqrt(Math.max(0, CLIENT_ROOM ** 2 - (x - CENTRE) ** 2 - (y - CENTRE) ** 2)) / Math.hypot(from.x - x, from.y - y);
+  return { x: x + (from.x - x) * aside, y: y + (from.y - y) * aside };
+}
+
 /** Returns the centre and the radius of a node. */
 export function placeOf(film, node) {
   if (showsRace(film)) return RACE.nodes[film.rings[0].orders[0].indexOf(node)];
   if (showsLog(film)) return placeAboveLog(film, node);
-  const count = film.nodes.length;
-  if (film.steps.at(-1).marks === NO_RING) return { ...at((360 * node) / count, 260), r: 84 }; // the nodes take the room of the ring
-  return { ...at((360 * node) / count, count > 5 ? 196 : 182), r: count > 6 ? 58 : count > 5 ? 64 : 72 };
+  const [place, count] = film.scenes ? [film.participants.indexOf(node), film.participants.length] : [node, film.nodes.length];
+  if (film.steps.at(-1).marks === NO_RING) return { ...at((360 * place) / count, 260), r: 84 }; // the nodes take the room of the ring
+  return { ...at((360 * place) / count, count > 5 ? 196 : 182), r: count > 6 ? 58 : count > 5 ? 64 : 72 };
 }
 
 /** Returns the centre and the radius of the client with this name, which may be empty. */

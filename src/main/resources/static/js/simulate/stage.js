@@ -2,7 +2,7 @@
 import { drawDisk } from "./disk.js";
 import { Messages } from "./messages.js";
 import { drawNode, drawSiblings, siblingsOf } from "./nodes.js";
-import { RACE_SIZE, placeOf, placeOfClient, showsRace } from "./places.js";
+import { RACE_SIZE, placeOf, placeOfClient, placeOfCross, shownNodes, showsRace } from "./places.js";
 import { drawRace, hasBallots, startOfRace } from "./race.js";
 import { drawRing } from "./ring.js";
 import { draw, shortened } from "./svg.js";
@@ -47,10 +47,11 @@ export class Stage {
     const { film } = this;
     const ring = film.events[event].ring;
     const owners = race ? [] : film.rings[ring].orders[key].slice(0, film.quorums.n).slice(0, Math.max(0, marks - 1));
+    const nodes = shownNodes(film, event);
     const focused = this.picture.contains(document.activeElement) && document.activeElement.dataset.act;
-    this.layers.back.replaceChildren(race ? drawRace(film, event, race, key) : drawRing(film, ring, key, marks), drawDisk(film, event), ...ways(film), ...cuts(film, event));
+    this.layers.back.replaceChildren(race ? drawRace(film, event, race, key) : drawRing(film, ring, key, marks), drawDisk(film, event), ...ways(film, nodes), ...cuts(film, event, nodes));
     this.layers.client.replaceChildren(...clients(film, event, race ? startOfRace(film, race) : -1)); // above the messages, which would hide its answer
-    this.layers.nodes.replaceChildren(...film.nodes.map((_, node) => drawNode(film, node, event, key, owners, race && hasBallots(film, race, key))));
+    this.layers.nodes.replaceChildren(...nodes.map((node) => drawNode(film, node, event, key, owners, race && hasBallots(film, race, key))));
     if (typeof focused === "string") this.picture.querySelector(`[data-act="${focused}"]`)?.focus();
     this.messages.begin(film, event);
   }
@@ -91,21 +92,21 @@ function faultOf({ told, messages, scenes, finding }, answer) {
 }
 
 // The ways between nodes, each with room for a finger.
-function ways(film) {
-  return film.nodes.flatMap((a, i) => film.nodes.slice(0, i).map((b, j) => {
+function ways(film, nodes) {
+  return nodes.flatMap((i) => nodes.filter((j) => j < i).map((j) => {
     const [from, to] = [placeOf(film, i), placeOf(film, j)];
     const d = `M${from.x} ${from.y}L${to.x} ${to.y}`;
-    return draw("g", { class: "way", "data-act": film.scenes ? undefined : `${b} ${a}` }, draw("path", { d, class: "room" }), draw("path", { d }));
+    return draw("g", { class: "way", "data-act": film.scenes ? undefined : `${film.nodes[j]} ${film.nodes[i]}` }, draw("path", { d, class: "room" }), draw("path", { d }));
   }));
 }
 
-function cuts(film, event) {
+function cuts(film, event, nodes) {
   const lines = [];
   film.events[event].states.forEach((state, a) => {
-    for (const b of film.states[state].cutOff) {
+    for (const b of film.states[state].cutOff.filter((node) => nodes.includes(node))) {
       if (a > b && film.states[film.events[event].states[b]].cutOff.includes(a)) continue;
       const [from, to] = [placeOf(film, a), placeOf(film, b)];
-      const [x, y] = [(from.x + to.x) / 2, (from.y + to.y) / 2];
+      const { x, y } = placeOfCross(film, from, to);
       lines.push(draw("g", { class: "cut" }, draw("path", { d: `M${from.x} ${from.y}L${to.x} ${to.y}` }), draw("path", { class: "cross", d: `M${x - 11} ${y - 11}l22 22M${x + 11} ${y - 11}l-22 22` })));
     }
   });

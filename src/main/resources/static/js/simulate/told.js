@@ -61,7 +61,7 @@ function follow({ element, asked, heard, end }, film, event) {
   element.dataset.state = state;
   const answer = state === "asked" ? "…" : heard?.label ?? "no answer";
   const client = film.clientOf(asked);
-  element.textContent = state === "later" ? "" : `${asked.label} → ${answer}`;
+  element.replaceChildren(Object.assign(document.createElement("bdi"), { textContent: state === "later" ? "" : `${asked.label} → ${answer}` }));
   element.title = state === "later" ? "a later request" : `${client && `${client} to `}${film.nodes[asked.to]}: ${asked.text} → ${state === "asked" ? "…" : heard?.text ?? "no answer"}`;
 }
 
