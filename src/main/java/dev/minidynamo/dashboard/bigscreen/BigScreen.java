@@ -16,10 +16,13 @@ import dev.minidynamo.dashboard.live.KeyCopiesTable.CopyCell;
 import dev.minidynamo.dashboard.live.KeyCopiesTable.HintTag;
 import dev.minidynamo.dashboard.live.KeyCopiesTable.KeyRow;
 import dev.minidynamo.dashboard.scenario.ScenarioStory;
+import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -31,9 +34,7 @@ import java.util.stream.Stream;
  *     keys or logs
  * @param chosen whether a link or the console has named this key. If not, the screen follows the
  *     most active key
- * @param sides the cards, in one column for each side of a network split. Without a split, the
- *     columns are the halves that <i>Split the network</i> would separate, so that no node moves
- *     when the button is pressed
+ * @param sides the cards, in one list for each side of a network split, or else in a single list
  */
 public record BigScreen(
         String clusterHeadline,
@@ -159,10 +160,9 @@ public record BigScreen(
             @Nullable NetworkSplit split,
             Function<NodeSnapshot, NodeCard> card) {
         List<String> nodes = cluster.nodes().stream().map(NodeSnapshot::id).toList();
-        int half = nodes.size() / 2;
         Stream<List<String>> sides =
                 split == null
-                        ? Stream.of(nodes.subList(0, half), nodes.subList(half, nodes.size()))
+                        ? Stream.of(nodes)
                         : Stream.concat(
                                 split.sides().stream(),
                                 Stream.of(
@@ -173,6 +173,27 @@ public record BigScreen(
                 .map(side ->
                         side.stream().flatMap(id -> cluster.node(id).stream()).map(card).toList())
                 .toList();
+    }
+
+    /**
+     * Returns the cards in columns: the sides of a split, if there is one. Otherwise the columns
+     * are the halves that <i>Split the network</i> would make of the cluster at the dashboard's
+     * start, so that no card moves when the button is pressed. A later node goes to the end of the
+     * shorter column, so that no card moves when it joins.
+     */
+    List<List<NodeCard>> columns(ClusterConfig atStart) {
+        if (split) {
+            return sides;
+        }
+        List<String> first = atStart.ids().stream().map(NodeId::value).toList();
+        List<NodeCard> left = new ArrayList<>();
+        List<NodeCard> right = new ArrayList<>();
+        for (NodeCard card : sides.stream().flatMap(List::stream).toList()) {
+            int place = first.indexOf(card.node());
+            boolean isLeft = place < 0 ? left.size() < right.size() : place < first.size() / 2;
+            (isLeft ? left : right).add(card);
+        }
+        return Stream.of(left, right).filter(column -> !column.isEmpty()).toList();
     }
 
     private static NodeCard card(NodeSnapshot node, List<KeyOnCard> copies, String loaded) {

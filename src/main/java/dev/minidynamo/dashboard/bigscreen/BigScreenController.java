@@ -25,6 +25,7 @@ import dev.minidynamo.dashboard.scenario.ScenarioExchange;
 import dev.minidynamo.dashboard.scenario.ScenarioPanel;
 import dev.minidynamo.dashboard.scenario.ScenarioService;
 import dev.minidynamo.dashboard.scenario.ScenarioStory;
+import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 
 import org.jspecify.annotations.Nullable;
@@ -127,6 +128,7 @@ public class BigScreenController {
     private final ConsoleHistory history;
     private final ScenarioService scenarios;
     private final Settings settings;
+    private final ClusterConfig atStart;
 
     BigScreenController(
             ClusterPoller poller,
@@ -135,7 +137,8 @@ public class BigScreenController {
             ConsoleService console,
             ConsoleHistory history,
             ScenarioService scenarios,
-            Settings settings) {
+            Settings settings,
+            ClusterConfig atStart) {
         this.poller = poller;
         this.hub = hub;
         this.renderer = renderer;
@@ -143,6 +146,7 @@ public class BigScreenController {
         this.history = history;
         this.scenarios = scenarios;
         this.settings = settings;
+        this.atStart = atStart;
     }
 
     @GetMapping("/" + PAGE)
@@ -245,7 +249,7 @@ public class BigScreenController {
                         "nodes",
                         new Nodes(
                                 screen,
-                                ScreenNode.sides(screen, moment.cluster()),
+                                ScreenNode.sides(screen, moment.cluster(), atStart),
                                 scenarios.leftoverNode(),
                                 from,
                                 readOnly)),

@@ -30,7 +30,7 @@ record KeyHeadline(String label, KeyCopyComparison copies, @Nullable NetworkSpli
         }
         List<String> behind = owners(Holding::lacksWrite);
         if (!behind.isEmpty()) {
-            return missed(behind);
+            return lacking(behind);
         }
         if (!owners(holding -> holding.state() == State.PENDING).isEmpty()) {
             return "A write of " + label + " is on its way.";
@@ -64,25 +64,34 @@ record KeyHeadline(String label, KeyCopyComparison copies, @Nullable NetworkSpli
                 .collect(Collectors.toSet());
     }
 
-    private String missed(List<String> behind) {
-        String missed =
-                "%s %s missed a write of %s."
-                        .formatted(list(behind), behind.size() == 1 ? "has" : "have", label);
+    /**
+     * Only a hint shows that a node has missed a write. Without one, the node may also have lost
+     * its disk, or have joined later.
+     */
+    private String lacking(List<String> behind) {
+        Set<String> targets = new HashSet<>();
         Set<String> keepers = new LinkedHashSet<>();
         Set<Version> writes = new HashSet<>();
         for (Holding holding : copies.holdings()) {
             for (Hint hint : holding.hints()) {
                 if (behind.contains(hint.target().value()) && !copies.isReplaced(hint.cell())) {
+                    targets.add(hint.target().value());
                     keepers.add(holding.node().value());
                     writes.add(hint.cell().version());
                 }
             }
         }
+        boolean one = behind.size() == 1;
+        String verb =
+                targets.containsAll(behind)
+                        ? (one ? "has missed" : "have missed")
+                        : (one ? "lacks" : "lack");
+        String lacking = "%s %s a write of %s.".formatted(list(behind), verb, label);
         return keepers.isEmpty()
-                ? missed
+                ? lacking
                 : "%s %s %s %s."
                         .formatted(
-                                missed,
+                                lacking,
                                 list(List.copyOf(keepers)),
                                 keepers.size() == 1 ? "keeps" : "keep",
                                 writes.size() == 1 ? "it as a hint" : "hints");

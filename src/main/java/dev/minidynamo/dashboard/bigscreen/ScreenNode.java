@@ -2,6 +2,7 @@ package dev.minidynamo.dashboard.bigscreen;
 
 import dev.minidynamo.dashboard.live.ClusterView;
 import dev.minidynamo.dashboard.live.NodeHead;
+import dev.minidynamo.store.model.ClusterConfig;
 
 import java.util.List;
 
@@ -21,8 +22,9 @@ public record ScreenNode(
     public record Button(
             String action, String label, String style, boolean enabled, boolean stopsWrites) {}
 
-    static List<List<ScreenNode>> sides(BigScreen screen, ClusterView cluster) {
-        return screen.sides().stream()
+    static List<List<ScreenNode>> sides(
+            BigScreen screen, ClusterView cluster, ClusterConfig atStart) {
+        return screen.columns(atStart).stream()
                 .map(side -> side.stream().map(card -> of(card, cluster, screen.split())).toList())
                 .toList();
     }

@@ -133,7 +133,8 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
             List<String> awaited =
                     waiting.stream().flatMap(node -> node.awaited().stream()).distinct().toList();
             faults.add(
-                    (waiting.size() == 1 ? "the new node waits for " : "the new nodes wait for ")
+                    DisplayFormat.list(ids(waiting))
+                            + (waiting.size() == 1 ? " waits for " : " wait for ")
                             + (awaited.isEmpty() ? "every member" : DisplayFormat.list(awaited)));
         }
         addClause(

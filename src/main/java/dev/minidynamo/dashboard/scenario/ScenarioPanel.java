@@ -9,7 +9,7 @@ import java.util.List;
  * description of the selected one.
  *
  * @param story null if the page shows the list
- * @param waitsForUser whether the last run with pauses waited for the user
+ * @param waitsForUser whether the run of {@code story} waits for the user before each step
  */
 public record ScenarioPanel(
         List<Item> all, Item shown, @Nullable ScenarioStory story, boolean waitsForUser) {

@@ -101,6 +101,10 @@ final class ScenarioRunner implements ScenarioOperations.Log {
         this.operations = new ScenarioOperations(cluster, this);
     }
 
+    boolean waitsForUser() {
+        return pause.equals(MAX_PAUSE);
+    }
+
     synchronized ScenarioRun snapshot() {
         return new ScenarioRun(
                 scenario.name(),

@@ -34,7 +34,6 @@ public final class ScenarioService {
     private final Map<String, ScenarioRunner> runners = new HashMap<>();
     private final AddedNodeFile addedNode;
     private @Nullable ScenarioRunner current;
-    private boolean lastWaitedForUser;
 
     @Autowired
     ScenarioService(
@@ -102,9 +101,11 @@ public final class ScenarioService {
                         .filter(item -> item.name().equals(name))
                         .findFirst()
                         .orElse(items.getFirst());
-        ScenarioRun last = lastRun(name);
-        return new ScenarioPanel(
-                items, shown, last == null ? null : ScenarioStory.of(last), lastWaitedForUser);
+        ScenarioRunner last = runners.get(name);
+        return last == null
+                ? new ScenarioPanel(items, shown, null, false)
+                : new ScenarioPanel(
+                        items, shown, ScenarioStory.of(last.snapshot()), last.waitsForUser());
     }
 
     /**
@@ -121,11 +122,6 @@ public final class ScenarioService {
                 new ScenarioRunner(
                         scenario, waitsForUser, pause, () -> onChange.accept(name), clusters.get());
         runners.put(name, current);
-        // A run without pauses is started by a program, so it must not change the user's last
-        // choice.
-        if (pause.isPositive()) {
-            lastWaitedForUser = waitsForUser;
-        }
         current.start();
         return current.snapshot();
     }

@@ -34,7 +34,11 @@ class BigScreenTest {
     }
 
     private String sides(ClusterSnapshot cluster) {
-        return screen(cluster).sides().stream()
+        return sides(cluster, cluster);
+    }
+
+    private String sides(ClusterSnapshot cluster, ClusterSnapshot atStart) {
+        return screen(cluster).columns(atStart.config()).stream()
                 .map(side -> side.stream().map(NodeCard::node).collect(Collectors.joining(" ")))
                 .collect(Collectors.joining(" | "));
     }
@@ -56,7 +60,7 @@ class BigScreenTest {
         assertThat(screen(healthy(3)).keyHeadline())
                 .isEqualTo("n1, n2 and n3 have the newest value of lunch.");
         copies.copy("lunch", "fish", 5_000, "n1", "n3");
-        assertThat(screen(healthy(3)).keyHeadline()).isEqualTo("n2 has missed a write of lunch.");
+        assertThat(screen(healthy(3)).keyHeadline()).isEqualTo("n2 lacks a write of lunch.");
         copies.hint("lunch", "fish", 5_000, "n3", "n2");
         assertThat(screen(healthy(3)).keyHeadline())
                 .isEqualTo("n2 has missed a write of lunch. n3 keeps it as a hint.");
@@ -64,6 +68,21 @@ class BigScreenTest {
                 .isEqualTo("The sides have different values of lunch.");
         copies.copy("lunch", null, 3_000, "n1", "n2", "n3");
         assertThat(screen(healthy(3)).keyHeadline()).isEqualTo("lunch is deleted.");
+    }
+
+    @Test
+    void aNodeThatHasLostItsCopyIsNotSaidToHaveMissedAWrite() {
+        copies.copy("lunch", "soup", 9_000, "n1", "n3");
+
+        assertThat(screen(healthy(3)).keyHeadline()).isEqualTo("n2 lacks a write of lunch.");
+    }
+
+    @Test
+    void anAddedNodeMovesNoOtherCard() {
+        assertThat(sides(healthy(4), healthy(3))).isEqualTo("n1 n4 | n2 n3");
+        assertThat(sides(healthy(5), healthy(3))).isEqualTo("n1 n4 | n2 n3 n5");
+        assertThat(sides(cut(healthy(4), "n1-n3", "n1-n4", "n2-n3", "n2-n4"), healthy(3)))
+                .isEqualTo("n1 n2 | n3 n4");
     }
 
     @Test

@@ -114,8 +114,23 @@ class ClusterHeadlineTest {
         }
         assertThat(headline(cluster))
                 .isEqualTo(
-                        "n3 is down and the new nodes wait for n3, so only keys on n1 and n2 can be"
+                        "n3 is down and n1 and n2 wait for n3, so only keys on n1 and n2 can be"
                                 + " read.");
+    }
+
+    @Test
+    void aNodeThatHasLostItsDiskIsNotCalledNew() {
+        ClusterSnapshot cluster = snapshot(UP, UP, DOWN);
+        Map<String, Object> emptied =
+                Map.of(
+                        "ringFingerprint", Long.toHexString(cluster.ring().fingerprint()),
+                        "standing", "FIRST_START",
+                        "synchronised", false,
+                        "pendingPartitions", List.of(List.of(0, 9)),
+                        "antiEntropy", Map.of("waitsFor", List.of("n1", "n3")));
+
+        assertThat(headline(told(cluster, "n2", emptied)))
+                .startsWith("n3 is down and n2 waits for n1 and n3,");
     }
 
     @Test

@@ -256,7 +256,7 @@ final class BigScreenClaims {
                 "NODES keeps? hints\\.",
                 m -> each(m, 1, keeper -> hints(keeper).findAny().isPresent()));
         claim(
-                "NODES (?:has|have) missed a write of KEY\\.",
+                "NODES (?:has missed|have missed|lacks?) a write of KEY\\.",
                 m -> each(m, 1, away.or(current.negate())));
         claim("NODES (?:has|have) the newest value of KEY\\.", m -> each(m, 1, current));
         claim("KEY is deleted\\.", _ -> newest.stream().allMatch(cell -> cell.values().isEmpty()));

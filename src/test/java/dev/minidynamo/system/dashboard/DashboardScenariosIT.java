@@ -136,6 +136,38 @@ class DashboardScenariosIT extends DashboardFixture {
                 .isGreaterThan(steps.x + steps.width);
     }
 
+    /**
+     * Returns what cannot be read in the open replay. It draws the owners of a key at each place of
+     * the ring, and a cut of each link.
+     */
+    private static final String COVERED_IN_REPLAY =
+            """
+            async () => {
+              const [{ film }, { drawRing }, { Stage }] =
+                  await Promise.all(['film', 'ring', 'stage'].map(name => import(`/js/simulate/${name}.js`)));
+              const replay = await (await fetch(`/simulate/replay${location.search}`)).json();
+              const run = { ...film(replay.recording), scenes: replay.scenes };
+              const covered = [];
+              for (let angle = 0; angle < 360; angle += 3) {
+                const ring = drawRing({ ...run, keys: [{ name: 'k', angle }] }, 0, 0, 9);
+                const marks = [...ring.querySelectorAll('.owner')].map(mark => mark.transform.baseVal[0].matrix);
+                if (marks.some((a, i) => marks.slice(0, i).some(b => Math.hypot(a.e - b.e, a.f - b.f) < 36))) covered.push(`owners at ${angle}`);
+              }
+              for (const label of document.querySelectorAll('#told bdi')) {
+                if (label.offsetWidth < 30 && label.checkVisibility({ opacityProperty: true })) covered.push(label.textContent);
+              }
+              run.states = run.states.map(state => ({ ...state, condition: 'up', cutOff: [] }));
+              run.states.push({ ...run.states[0], cutOff: [1, 2, 3] });
+              run.events[0].states[0] = run.states.length - 1;
+              new Stage(document.querySelector('.stage svg').parentElement).show(run, 0, { marks: 0 }, 0);
+              const client = document.querySelector('.stage .client rect').getBoundingClientRect();
+              const free = [...document.querySelectorAll('.stage .cross')].map(cross => cross.getBoundingClientRect())
+                  .filter(box => box.right < client.left || box.left > client.right || box.bottom < client.top || box.top > client.bottom);
+              if (free.length !== 3) covered.push(`only ${free.length} crosses`);
+              return covered;
+            }
+            """;
+
     @Test
     void aScenarioPassesFromThePageAndItsReportCanBeSaved() throws IOException {
         Page page = openOnALaptop("/?scenario=");
@@ -148,6 +180,7 @@ class DashboardScenariosIT extends DashboardFixture {
         page.getByLabel("Run Sloppy quorum and hinted handoff").press("Enter");
         seen(next).isFocused();
         seen(steps).hasCount(7);
+        seen(page.locator("#waits")).hasText("This run waits for you before each step.");
         seen(page.locator(".ring-panel")).isHidden();
         seen(page.locator("#stores .disks")).isHidden();
         page.evaluate("import('/js/toast.js').then(({ toast }) => toast('A message.'))");
@@ -189,6 +222,9 @@ class DashboardScenariosIT extends DashboardFixture {
         seen(page.locator(".node[data-condition=up]")).hasCount(3);
         assertFits(page);
         seen(page.locator(".again .wait input")).isChecked();
+        assertThat(new PageHtml(cluster, "/?scenario=").select(".wait input:not([checked])"))
+                .as("another browser does not inherit the choice")
+                .hasSize(1);
         seen(page.locator("#leftover")).isHidden();
         report.getByText("All measurements").click();
         seen(report.locator("dt").first()).containsText("passed in ");
@@ -205,6 +241,16 @@ class DashboardScenariosIT extends DashboardFixture {
         seen(report.locator(".lesson")).hasAttribute("href", "simulate?lesson=sloppy-quorum");
         report.getByText("What happened?").click();
         seen(page.locator("#sentence")).containsText(Pattern.compile("n[23] is killed"));
+        seen(page.locator(".stage .node")).hasCount(4);
+        assertThat(page.evaluate(COVERED_IN_REPLAY)).isEqualTo(List.of());
+
+        cluster.put("n1", "after-n4", "tea");
+        page.navigate(cluster.dashboardUrl() + "/replay?key=after-n4");
+        seen(page.locator("#count")).containsText(" of ");
+        page.locator("#moment").press("End");
+        seen(page.locator(".stage .node .name")).hasText(new String[] {"n1", "n2", "n3"});
+        seen(page.locator("#beliefs")).containsText("n3 thinks");
+        seen(page.locator("#beliefs")).not().containsText("n4");
     }
 
     /** Runs the scenario handoff until it has started its spare node. */
