@@ -72,7 +72,7 @@ public class KeysService {
 
     private static final String TOO_FEW_NODES =
             "Too many nodes were down, cut off or catching up. Try again when all nodes are up and"
-                + " connected.";
+                    + " connected.";
 
     private final ClusterPoller poller;
     private final NodeClient http;

@@ -422,7 +422,7 @@ class KeysPageIT {
         page.locator("#if-unchanged").check();
         page.evaluate(
                 "fetch(editor.action, {method: 'POST', body: new FormData(editor), redirect:"
-                    + " 'manual'})");
+                        + " 'manual'})");
 
         save("The key already has this value");
 
