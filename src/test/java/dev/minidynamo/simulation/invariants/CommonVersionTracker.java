@@ -59,6 +59,18 @@ final class CommonVersionTracker {
     }
 
     /**
+     * Forgets the versions on a ring that has no other member. An empty node founds such a ring if
+     * its file lists only itself, and these versions were on no other disk.
+     */
+    void destroyed(SimNode node) {
+        for (int ring = 0; ring < held.size(); ring++) {
+            if (cluster.ring(ring).members().config().ids().equals(List.of(node.id))) {
+                held.get(ring).clear();
+            }
+        }
+    }
+
+    /**
      * P4: called when a node that does not own the key has dropped its copy. Checks that all owners
      * on some ring had stored this version or a newer one.
      */

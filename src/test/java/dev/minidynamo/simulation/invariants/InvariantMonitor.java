@@ -200,6 +200,7 @@ public sealed class InvariantMonitor implements SimClusterListener permits Story
     @Override
     public void destroyed(SimNode node) {
         erasedValues.destroyed(node);
+        heldByAll.destroyed(node);
         destroyed(node, List.of());
     }
 

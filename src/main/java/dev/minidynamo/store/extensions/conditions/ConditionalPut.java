@@ -25,6 +25,13 @@ final class ConditionalPut implements Proposer<WriteOutcome> {
     /** The client's cell, from the moment at which it could take effect; otherwise null. */
     private @Nullable ProposedCell proposed;
 
+    /**
+     * The version of the value against which {@link #chooseCell} has last checked the condition. A
+     * refusal names this version, because the time, and so the value's expiry, can change
+     * meanwhile.
+     */
+    private @Nullable Version checked;
+
     ConditionalPut(ConditionalWrite write, int w, LongSupplier nowMillis) {
         this.write = write;
         this.w = w;
@@ -62,7 +69,8 @@ final class ConditionalPut implements Proposer<WriteOutcome> {
     /** The cell keeps its first version in all attempts, so that it takes effect only once (P6). */
     @Override
     public @Nullable Cell chooseCell(Ballot ballot, Copies key) {
-        if (!write.condition().holdsFor(valueVersion(key))) {
+        checked = valueVersion(key);
+        if (!write.condition().holdsFor(checked)) {
             return null;
         }
         if (proposed == null) {
@@ -76,7 +84,7 @@ final class ConditionalPut implements Proposer<WriteOutcome> {
     @Override
     public WriteOutcome resultWithoutChange(Copies key, StrictRounds rounds) {
         return proposed == null
-                ? new WriteOutcome.ConditionFailed(valueVersion(key), rounds.report())
+                ? new WriteOutcome.ConditionFailed(checked, rounds.report())
                 : failure("the value expired after the write had been proposed", null, rounds);
     }
 
