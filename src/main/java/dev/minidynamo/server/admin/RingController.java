@@ -202,11 +202,16 @@ final class RingController {
         int owned = node.ring().ownedBy(node.options().self()).cardinality();
         double keysPerPartition = (double) node.store().queries().liveKeys() / Math.max(1, owned);
         List<Move> moves = Move.between(node.ring(), new Ring(next), _ -> keysPerPartition);
-        if (!dryRun) {
-            String refusal = loopCaller.await(answer -> node.ringChanges().change(next, answer));
-            if (!refusal.isEmpty()) {
-                throw new ProblemException(409, refusal);
-            }
+        String refusal =
+                loopCaller.await(answer -> {
+                    if (dryRun) {
+                        answer.accept(node.ringChanges().objectionToDeclaringDead(next));
+                    } else {
+                        node.ringChanges().change(next, answer);
+                    }
+                });
+        if (!refusal.isEmpty()) {
+            throw new ProblemException(409, refusal);
         }
         long epoch = dryRun ? next.changes() : node.ring().members().changes();
         return new MembersReport.Change(epoch, dryRun, moves);

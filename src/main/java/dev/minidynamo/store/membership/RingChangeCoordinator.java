@@ -32,7 +32,8 @@ import java.util.function.Predicate;
  * <p>The member with the lowest name is the leader of a change. First it asks every member to
  * agree, except those that are removed because they are dead. A member objects if it has an older
  * or newer version of the ring, or has not finished the previous change; but unfinished work does
- * not prevent the removal of dead members. If a member does not answer, there is no change either.
+ * not prevent the removal of dead members. It also objects if such a member still answers it. If a
+ * member does not answer, there is no change either.
  *
  * <p>If nobody objects, the leader writes the next ring to its disk. From then on the change cannot
  * be undone, and {@link RingGossip} spreads it.
@@ -242,6 +243,14 @@ public final class RingChangeCoordinator {
         transport.send(leader, order, Priority.CLIENT, CHANGE_TIMEOUT_MILLIS, answered);
     }
 
+    /**
+     * Returns this node's objection to the members that {@code next} declares dead, or an empty
+     * string. The other members may object although this node does not.
+     */
+    public String objectionToDeclaringDead(Membership next) {
+        return voter.objectionToDeclaringDead(next).orElse("");
+    }
+
     /** Whether a member is removed at once, without handing over its data. */
     private boolean lacksAMember(Membership next) {
         return !next.config().ids().containsAll(members().config().ids());
@@ -262,14 +271,7 @@ public final class RingChangeCoordinator {
             onReply.accept(refusal(OTHER_RING));
             return;
         }
-        // A file may remove a member that runs. A command declares the members dead.
-        List<NodeId> declaredDead =
-                removal && !next.membersFromFile()
-                        ? current.config().ids().stream()
-                                .filter(member -> !next.contains(member))
-                                .toList()
-                        : List.of();
-        if (!declaredDead.isEmpty() && current.epoch() < 0) {
+        if (removal && !voter.declaredDead(next).isEmpty() && current.epoch() < 0) {
             onReply.accept(refusal(NO_RING_YET));
             return;
         }
@@ -283,26 +285,8 @@ public final class RingChangeCoordinator {
             asked.add(left);
         }
         prepare(
-                current.config().ids().stream()
-                        .filter(member -> asked.contains(member) || declaredDead.contains(member))
-                        .toList(),
-                replies -> {
-                    List<NodeId> alive =
-                            declaredDead.stream()
-                                    .filter(member -> replies.get(member) instanceof Reply.Prepared)
-                                    .toList();
-                    if (alive.isEmpty()) {
-                        askToAgree(next, removal, asked, onReply);
-                    } else {
-                        decide(next, new TreeSet<>(List.of(objectionToRemoving(alive))), onReply);
-                    }
-                });
-    }
-
-    private static String objectionToRemoving(List<NodeId> alive) {
-        return NodeId.list(alive)
-                + (alive.size() == 1 ? " still answers" : " still answer")
-                + "; remove a running node without --dead, so that it hands over its data";
+                current.config().ids().stream().filter(asked::contains).toList(),
+                _ -> askToAgree(next, removal, asked, onReply));
     }
 
     /** Asks members for what this node has to know before it changes the ring. */

@@ -18,6 +18,7 @@ import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.extensions.lists.ListOutcome;
+import dev.minidynamo.store.membership.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
@@ -684,9 +685,27 @@ public final class Story {
         return objection;
     }
 
-    /** Like {@link #beginRingChange}, but waits for the answer. */
+    /**
+     * Like {@link #beginRingChange}, but waits for the answer. Before it removes a node that has
+     * ended, it waits until the others have noticed that, because they would object.
+     */
     public String objectionTo(int node, UnaryOperator<Membership> change) {
+        Membership next = change.apply(node(node).ring().members());
+        waitUntil(
+                () ->
+                        cluster.nodes.stream()
+                                .noneMatch(one -> !next.contains(one.id) && hasEndedUnnoticed(one)),
+                seconds(10));
         return waitForAnswer(beginRingChange(node, change), seconds(10));
+    }
+
+    private boolean hasEndedUnnoticed(SimNode ended) {
+        return ended.node() == null
+                && cluster.nodes.stream()
+                        .anyMatch(peer ->
+                                peer.node() != null
+                                        && peer.node().failureDetector().liveness(ended.id)
+                                                == Liveness.UP);
     }
 
     /** Changes the ring through a node, and fails if the members object. */

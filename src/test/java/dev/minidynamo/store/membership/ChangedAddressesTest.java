@@ -57,6 +57,7 @@ class ChangedAddressesTest {
     @Test
     void aFileThatContradictsAJoinIsNamedBeforeAndAfterARestart() {
         n3.stop();
+        story.waitFor(seconds(2));
         assertThat(n1.changeRing(ring -> ring.without(n3.member.id()))).isEmpty();
         story.waitFor(seconds(10));
         Machine newN3 = story.machineOf("n3");

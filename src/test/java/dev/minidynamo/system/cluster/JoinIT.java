@@ -42,6 +42,8 @@ class JoinIT {
             String members = cluster.url("n2") + "/admin/ring/nodes/";
             assertThat(cluster.send("DELETE", members + "n3,n4?dead=true", null).body())
                     .contains("n3 and n4 cannot go: each key has 3 replicas");
+            assertThat(cluster.send("DELETE", members + "n2?dead=true&dry-run=true", null).body())
+                    .contains("n2 still answers");
             cluster.send("DELETE", members + "n4", null);
             assertThat(cluster.process("n4").exitStatus()).isZero();
             assertThat(cluster.log("n4")).contains("has left the ring");

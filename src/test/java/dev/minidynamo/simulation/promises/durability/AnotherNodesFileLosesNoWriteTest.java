@@ -178,6 +178,15 @@ class AnotherNodesFileLosesNoWriteTest {
         story.changeRing(N2, removingDead(N4, N5));
     }
 
+    @Test
+    void aMemberThatOnlyTheLeaderCannotReachIsNotRemovedAsDead() {
+        Story story = fiveNodes();
+        story.cut(N1, N4);
+        story.waitFor(seconds(5));
+
+        assertThat(story.objectionTo(N1, removingDead(N4))).startsWith("n4 still answers");
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4})
     void anEmptyNodeThatHasFoundedAClusterOfItsOwnCannotPushTheOthersOut(int node) {
