@@ -103,7 +103,7 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 5
             failureThreshold: 300
-          # A restarted node becomes ready when it answers strict reads too. The first node of a new cluster does not wait for others.
+          # A restarted node becomes ready when it answers strict reads too. The nodes of a new cluster wait for each other.
           readinessProbe:
             httpGet: {path: /actuator/health/readiness, port: http}
             periodSeconds: 2
