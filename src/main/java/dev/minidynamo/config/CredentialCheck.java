@@ -1,8 +1,11 @@
 package dev.minidynamo.config;
 
+import static org.springframework.core.env.StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
+
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.env.ConfigTreePropertySource;
 import org.springframework.boot.env.OriginTrackedMapPropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
@@ -11,11 +14,14 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.util.PlaceholderResolutionException;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -30,14 +36,22 @@ public final class CredentialCheck {
 
     private static final String CREDENTIAL = "(other[^a-z]?)?secret|api[^a-z]?token";
     private static final String PREFIXED =
-            "dynamo[^a-z]*(" + CREDENTIAL + "|token|password|api[^a-z]?key)";
+            "dynamo[^a-z]*((cluster|shared|admin|auth|access|bearer)[^a-z]?)?"
+                    + ("(" + CREDENTIAL + "|token|password|api[^a-z]?key)");
+
+    /** Excludes the variables that Kubernetes sets for a service such as dynamo-token-issuer. */
+    private static final String NO_SERVICE = "(?!.*_(SERVICE_HOST|PORT)(_|$))";
 
     /** Matches the variables that are meant as a credential, and not those of other programs. */
-    private static final Pattern VARIABLE = Pattern.compile("(?i)^[^a-z]*(mini.?)?" + PREFIXED);
+    private static final Pattern VARIABLE =
+            Pattern.compile("(?i)^" + NO_SERVICE + "[^a-z]*(file_+)?(mini.?)?" + PREFIXED);
 
-    /** Also matches a credential at a wrong level of a file, such as {@code secret} alone. */
+    /**
+     * Also matches a credential at a wrong level of a file, such as {@code secret} alone, but not
+     * the logger of a class in {@code dev.minidynamo}.
+     */
     private static final Pattern PROPERTY =
-            Pattern.compile("(?i)" + PREFIXED + "|^(" + CREDENTIAL + ")$");
+            Pattern.compile("(?is)^(?!logging\\.).*?" + PREFIXED + "|^(" + CREDENTIAL + ")$");
 
     /**
      * Matches a name and a value that result from a line in another syntax than that of its file.
@@ -48,6 +62,10 @@ public final class CredentialCheck {
             Pattern.compile("(?is)(dynamo|document|export)=.*(secret|token).*");
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{[\\w.-]+}");
+
+    /** Many images pass these variables to Java, but neither Java nor our image reads them. */
+    private static final List<String> OPTION_VARIABLES =
+            List.of("JAVA_OPTS", "JAVA_OPTIONS", "JVM_OPTS", "DYNAMO_OPTS");
 
     private CredentialCheck() {}
 
@@ -66,6 +84,9 @@ public final class CredentialCheck {
         for (PropertySource<?> source : environment.getPropertySources()) {
             if (!(source instanceof EnumerablePropertySource<?> listed)) {
                 continue;
+            }
+            if (source instanceof ConfigTreePropertySource tree) {
+                requireFiles(tree.getSource());
             }
             boolean variables = source instanceof SystemEnvironmentPropertySource;
             for (String name : listed.getPropertyNames()) {
@@ -98,6 +119,36 @@ public final class CredentialCheck {
                                 + " dynamo.api-token one value in application.yaml, in quotes. To"
                                 + " read the secret from the file /run/secrets/dynamo.secret, set"
                                 + " SPRING_CONFIG_IMPORT=configtree:/run/secrets/.");
+            }
+        }
+        checkOptionVariables(environment, used.keySet());
+    }
+
+    /** Docker mounts an empty folder in place of a file that does not exist. */
+    private static void requireFiles(Path configTree) {
+        for (String credential : CREDENTIALS) {
+            if (Files.isDirectory(configTree.resolve(credential))) {
+                throw new CommandException(
+                        configTree.resolve(credential)
+                                + " is a folder, but must be a file; check that the source of its"
+                                + " mount exists.");
+            }
+        }
+    }
+
+    private static void checkOptionVariables(
+            ConfigurableEnvironment environment, Set<String> used) {
+        PropertySource<?> variables =
+                environment.getPropertySources().get(SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME);
+        for (String variable : OPTION_VARIABLES) {
+            String options =
+                    variables == null ? "" : String.valueOf(variables.getProperty(variable));
+            for (String credential : CREDENTIALS) {
+                if (options.contains(credential + "=") && !used.contains(credential)) {
+                    throw new CommandException(
+                            "%s sets %s, but Java does not read this variable; set DYNAMO_SECRET or DYNAMO_API_TOKEN instead."
+                                    .formatted(variable, credential));
+                }
             }
         }
     }

@@ -63,7 +63,7 @@ public final class CommandErrorPrinter
      * Matches the credential in an argument such as {@code --token=x} or {@code http://me:x@host}.
      */
     private static final Pattern CREDENTIAL =
-            Pattern.compile("(?is)((?:secret|token|password)=).+|(?<=://).*(?=@)");
+            Pattern.compile("(?is)((?:secret|token|password)[= ]).+|(?<=://).*(?=@)");
 
     /** Suppresses Spring's own report of a failure that has an expected reason. */
     @Override
@@ -108,17 +108,20 @@ public final class CommandErrorPrinter
     public int handleParseException(ParameterException error, String[] arguments) {
         String sentence = sentence(error);
         for (String argument : arguments) {
-            sentence =
-                    sentence.replace(argument, CREDENTIAL.matcher(argument).replaceFirst("$1***"));
+            sentence = sentence.replace(argument, withoutCredential(argument));
         }
         printSentence(sentence, error.getCommandLine().getErr());
         return CommandException.USAGE;
     }
 
+    private static String withoutCredential(String argument) {
+        return CREDENTIAL.matcher(argument).replaceFirst("$1***");
+    }
+
     private static String sentence(ParameterException error) {
         CommandLine command = error.getCommandLine();
         if (error instanceof UnmatchedArgumentException unmatched) {
-            return unknown(command, unmatched.getUnmatched().getFirst());
+            return unknown(command, withoutCredential(unmatched.getUnmatched().getFirst()));
         }
         if (error.getCause() instanceof IllegalArgumentException e) {
             String flag = ((OptionSpec) error.getArgSpec()).longestName().substring(2);

@@ -133,6 +133,7 @@ class CredentialSourcesTest {
                 "dynamo:\n- secret: a4711",
                 "spring:\n  dynamo:\n    secret: a4711",
                 "mini-dynamo.secret: a4711",
+                "dev.minidynamo.secret: a4711",
                 "DYNAMO_SECRET: a4711",
                 "dynamo.secret-file: /a4711"
             })
@@ -163,6 +164,8 @@ class CredentialSourcesTest {
         "VARIABLE, DYNAMO_TOKEN",
         "VARIABLE, DYNAMO_PASSWORD",
         "VARIABLE, MINI_DYNAMO_SECRET",
+        "VARIABLE, DYNAMO_ADMIN_PASSWORD",
+        "VARIABLE, FILE__DYNAMO_SECRET",
         "SYSTEM_PROPERTY, DYNAMO_SECRET",
         "JSON, DYNAMO_API_TOKEN",
         "PROPERTIES, DYNAMO_SECRET",
@@ -196,10 +199,47 @@ class CredentialSourcesTest {
 
     @Test
     void theVariablesOfOtherProgramsAreNoCredentials() {
-        Stream.of("SECRET", "API_TOKEN", "DYNAMODB_SECRET", "MINI_DYNAMO_OPTIONAL_SECRET")
+        Stream.of(
+                        "SECRET",
+                        "API_TOKEN",
+                        "DYNAMODB_SECRET",
+                        "MINI_DYNAMO_OPTIONAL_SECRET",
+                        "DYNAMO_TOKEN_ISSUER_SERVICE_HOST",
+                        "DYNAMO_SECRETS_SERVICE_PORT_HTTP",
+                        "DYNAMO_SECRETS_PORT",
+                        "DYNAMO_SECRETS_PORT_80_TCP_ADDR")
                 .forEach(name -> variables.put(name, HUSH));
         variables.put("DYNAMO_SECRET_FILE", "");
         assertThat(start().confidential()).isEmpty();
+    }
+
+    @Test
+    void aLoggerIsNoCredential() throws IOException {
+        set(Source.YAML, "logging.level.dev.minidynamo.api.KeyLine", "debug");
+        assertThat(start().confidential()).isEmpty();
+    }
+
+    @Test
+    void aCredentialInJavaOptsEndsTheStartUnlessAScriptHasPassedItToJava() throws IOException {
+        variables.put("JAVA_OPTS", "-Xmx1g -Ddynamo.secret=" + HUSH);
+        assertThat(error()).startsWith("JAVA_OPTS").contains("DYNAMO_SECRET");
+
+        set(Source.SYSTEM_PROPERTY, "dynamo.secret", HUSH);
+        assertThat(start().secret()).isEqualTo(HUSH);
+    }
+
+    @Test
+    void aFolderInPlaceOfTheFileOfACredentialEndsTheStart() throws IOException {
+        set(Source.CONFIG_TREE, "dynamo.sync", "true");
+        Files.createDirectory(folder.resolve("secrets/dynamo.secret"));
+        assertThat(error()).contains("dynamo.secret is a folder");
+    }
+
+    @Test
+    void aWholeValueMayBeAPlaceholderOutsideAFile() throws IOException {
+        variables.put("OWN_NAME", HUSH);
+        set(Source.JSON, "dynamo.secret", "${OWN_NAME}");
+        assertThat(start().secret()).isEqualTo(HUSH);
     }
 
     @Test

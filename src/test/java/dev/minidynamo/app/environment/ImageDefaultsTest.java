@@ -35,6 +35,7 @@ class ImageDefaultsTest {
                     app, true,  app/nodes.json listen,         false, app/nodes.json
                     app, true,  config data-dir,               false, app/nodes.json
                     app, true,  config DYNAMO_DATA_DIR,        false, app/nodes.json
+                    app, true,  config DYNAMO_DATA_DIR=,       true,  none
                     app, true,  DYNAMO_CONFIG DYNAMO_DATA_DIR, true,  none
                     srv, false, id,                            false, app/nodes.json
                     srv, false, id srv/nodes.json,             false,
@@ -52,6 +53,8 @@ class ImageDefaultsTest {
         for (String word : given.split(" ")) {
             if (word.endsWith(".json")) {
                 Files.writeString(root.resolve(word), "own");
+            } else if (word.endsWith("=")) {
+                variables.put(word.replace("=", ""), "");
             } else if (!word.isEmpty()) {
                 (word.startsWith("DYNAMO_") ? variables : flags).put(word, "value");
             }

@@ -404,6 +404,13 @@ class CommandLineTest extends CommandLineFixture {
     }
 
     @Test
+    void anErrorDoesNotShowACredentialThatIsInOneArgumentWithItsFlag() {
+        assertThat(run("--dynamo.secret hush")).isEqualTo(2);
+        assertThat(run("get", "a", "--token hush==")).isEqualTo(2);
+        assertThat(err.toString()).contains("--token ***").doesNotContain("hush");
+    }
+
+    @Test
     void anUnknownHostIsReported() throws IOException {
         assertThat(run("--id=n1", cluster("no-such-host.invalid:9001"))).isEqualTo(2);
         assertOneSentence("node n1 cannot listen on no-such-host.invalid:9001: unknown host.");
