@@ -78,6 +78,13 @@ class BigScreenTest {
     }
 
     @Test
+    void aHintForOneNodeDoesNotShowThatAnotherHasMissedTheWrite() {
+        copies.copy("lunch", "soup", 9_000, "n1").hint("lunch", "soup", 9_000, "n1", "n2");
+
+        assertThat(screen(healthy(3)).keyHeadline()).startsWith("n2 and n3 lack a write of lunch.");
+    }
+
+    @Test
     void anAddedNodeMovesNoOtherCard() {
         assertThat(sides(healthy(4), healthy(3))).isEqualTo("n1 n4 | n2 n3");
         assertThat(sides(healthy(5), healthy(3))).isEqualTo("n1 n4 | n2 n3 n5");

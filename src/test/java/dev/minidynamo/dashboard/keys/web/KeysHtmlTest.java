@@ -205,6 +205,19 @@ class KeysHtmlTest extends AbstractDashboardTest {
     }
 
     @Test
+    void theLongFolderOfAKeyIsShortenedToo() {
+        String parent = "first" + "x".repeat(1_000) + "/";
+        KeyCount count = row("a", Map.of(), Map.of()).count();
+        var row =
+                new KeyListing.Row(
+                        KeysAddress.ofBytes(parent + "a"), false, parent, "a", count, 0, List.of());
+
+        assertThat(list("", row).select("#list-rows a").text())
+                .matches("firstx+…x+/a")
+                .hasSizeLessThan(30);
+    }
+
+    @Test
     void aListThatHasNotChangedIsNotRenderedAgain() {
         Supplier<Count> count = counted(null, null, folder(WHOLE));
 
