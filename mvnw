@@ -136,7 +136,7 @@ maven-mvnd-*) MVN_CMD=mvnd.sh _MVNW_REPO_PATTERN=/maven/mvnd/ ;;
 *) MVN_CMD="mvn${scriptName#mvnw}" _MVNW_REPO_PATTERN=/org/apache/maven/ ;;
 esac
 
-# Added: an installed Maven 3.10 or newer runs the build, so that it also works where Apache's servers are out of reach.
+# Added: an installed Maven 3, from 3.10 on, runs the build, so that it also works where Apache's servers are out of reach.
 if mvn --version 2>/dev/null | grep -Eq 'Apache Maven 3\.[1-9][0-9]'; then
   exec mvn "$@"
 fi

@@ -70,7 +70,7 @@ switch -wildcard -casesensitive ( $($distributionUrl -replace '^.*/','') ) {
   }
 }
 
-# Added: an installed Maven 3.10 or newer runs the build, so that it also works where Apache's servers are out of reach.
+# Added: an installed Maven 3, from 3.10 on, runs the build, so that it also works where Apache's servers are out of reach.
 $installed = Get-Command mvn.cmd -ErrorAction SilentlyContinue
 if ($installed -and (& $installed --version) -match 'Apache Maven 3\.[1-9][0-9]') {
   Write-Output "MVN_CMD=$($installed.Source)"

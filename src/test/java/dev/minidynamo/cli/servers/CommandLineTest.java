@@ -225,6 +225,12 @@ class CommandLineTest extends CommandLineFixture {
     }
 
     @Test
+    void theHelpListsTheCommandsAfterOtherFlagsToo() {
+        assertThat(run("--nodes=5", "--help")).isZero();
+        assertThat(out.toString()).contains("generate-completion");
+    }
+
+    @Test
     void theCompletionScriptKnowsEveryCommand() {
         assertThat(run("generate-completion")).isZero();
         assertThat(out.toString())

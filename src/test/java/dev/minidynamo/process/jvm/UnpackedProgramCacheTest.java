@@ -67,6 +67,19 @@ class UnpackedProgramCacheTest {
     }
 
     @Test
+    void aProgramIsIncompleteUntilTheBuildHasWrittenBothClassesThatStartIt() throws IOException {
+        for (String name : List.of(ProgramClassPath.LOADER, ProgramClassPath.MAIN_COMMAND)) {
+            Path file = folder.resolve(name).resolve(name.replace('.', '/') + ".class");
+            Files.createDirectories(file.getParent());
+            Files.createFile(file);
+
+            try (ProgramUnpacker files = ProgramUnpacker.read(folder.resolve(name).toString())) {
+                assertThat(files.hasMainClasses()).as("with only %s", name).isFalse();
+            }
+        }
+    }
+
+    @Test
     void aPlainJarNeedsNoCopy() throws IOException {
         assertThat(ProgramUnpacker.read(library.toString())).isNull();
     }

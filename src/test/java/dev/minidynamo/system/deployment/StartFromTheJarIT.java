@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** A script starts the packed jar in a folder of its own, as a user does. */
@@ -127,6 +128,60 @@ class StartFromTheJarIT {
         } finally {
             cluster.destroy();
             cluster.waitFor();
+        }
+    }
+
+    /** The URL of a class in a jar has "!/" after the path of the jar. */
+    @Test
+    void theFolderOfTheJarMayEndInAnExclamationMark() throws Exception {
+        Path jar = Files.createDirectory(folder.resolve("wow!")).resolve("mini-dynamo.jar");
+        Files.copy(RealProcess.jar(), jar);
+        Path log = folder.resolve("log");
+        RealProcess node =
+                RealProcess.start(
+                        ClusterPlan.QUICK_START,
+                        List.of("-jar", jar.toString()),
+                        List.of(
+                                "--id=n1",
+                                "--config=" + home.resolve("one.json"),
+                                "--data-dir=" + folder.resolve("data")),
+                        Map.of(),
+                        log);
+        try {
+            await().atMost(TIMEOUT)
+                    .until(() ->
+                            Files.readString(log).contains("Node n1 is up") || !node.isAlive());
+            assertThat(log).content().contains("Node n1 is up");
+        } finally {
+            node.kill();
+        }
+    }
+
+    @Test
+    void aDashboardSwitchesItsOptimisingCompilerOff() {
+        RealProcess dashboard =
+                RealProcess.start(
+                        List.of(),
+                        List.of(
+                                "console",
+                                "--config=" + home.resolve("one.json"),
+                                "--listen=127.0.0.1:" + port),
+                        Map.of(),
+                        folder.resolve("log"));
+        ProcessBuilder directives =
+                new ProcessBuilder(
+                        Path.of(RealProcess.java()).resolveSibling("jcmd").toString(),
+                        String.valueOf(dashboard.handle().pid()),
+                        "Compiler.directives_print");
+        try {
+            // A process that has only just started could die of the signal that jcmd sends.
+            await().atMost(TIMEOUT).until(() -> Files.size(folder.resolve("log")) > 0);
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() ->
+                            assertThat(RealProcess.run(directives, TIMEOUT))
+                                    .contains("Exclude:true"));
+        } finally {
+            dashboard.kill();
         }
     }
 
