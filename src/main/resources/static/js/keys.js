@@ -106,15 +106,17 @@ function rename(input, file) {
  * @param {HTMLFormElement} form
  */
 function followFile({ elements: { fromFile, file: input, keptFile, type, shownType } }) {
-  const ofValue = shownType.value;
-  let suggested = ofValue;
+  let suggested = shownType.value;
+  // After a refused upload, the form has come back with the type of the file.
+  const ofValue = keptFile ? keptFile.dataset.typeOfText ?? "" : suggested;
   const update = () => {
     input.disabled = !fromFile.checked;
     const [file] = fromFile.checked ? input.files : [];
     if (file?.name.endsWith("\\")) rename(input, file);
     input.setCustomValidity(file?.size > MAX_FILE_BYTES ? "This file is too large for a value." : "");
     if (keptFile) keptFile.parentElement.hidden = Boolean(file);
-    const next = file ? file.type || "application/octet-stream" : ofValue;
+    const shown = fromFile.checked && (file ?? keptFile?.dataset);
+    const next = shown ? shown.type || "application/octet-stream" : ofValue;
     if (type.value === suggested) type.value = next;
     suggested = shownType.value = next;
   };

@@ -475,11 +475,22 @@ class KeysPageIT {
             editor().fill("typed first");
             page.locator("#from-file").check();
             save("Choose a file.");
-            upload(new FilePayload("a.txt", "text/plain", "file".getBytes(UTF_8)));
-            cluster.put("n1", key, "theirs");
+            upload(new FilePayload("a.pdf", "application/pdf", "file".getBytes(UTF_8)));
+            cluster.send(
+                    "PUT",
+                    cluster.url("n1") + "/kv/" + key,
+                    "theirs",
+                    "Content-Type",
+                    "text/plain");
             save("This key was written since you opened it.");
             seen(page.locator("#kept-file")).isVisible();
             seen(editor()).isHidden();
+            if (script) {
+                page.locator("#from-file").uncheck();
+                seen(page.locator("#key-type")).hasValue("text/plain");
+                page.locator("#from-file").check();
+                seen(page.locator("#key-type")).hasValue("application/pdf");
+            }
 
             page.locator("#from-file").uncheck();
             seen(page.locator("#kept-file")).isHidden();

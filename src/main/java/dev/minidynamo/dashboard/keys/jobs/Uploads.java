@@ -77,6 +77,10 @@ public class Uploads {
             return name;
         }
 
+        public String type() {
+            return type;
+        }
+
         public long size() {
             return size;
         }
