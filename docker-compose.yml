@@ -1,6 +1,7 @@
 # A cluster of three nodes on this machine: docker compose up
 # After a change of the sources: docker compose up --build
 # Each of the containers n1, n2 and n3 runs an agent with one node. The dashboard on http://localhost:8080 controls them.
+# With --join, a node whose volume is lost or restored trusts the other nodes, even if only one of them has its data.
 # All ports are published on 127.0.0.1 only. Change them with N1_PORT to N4_PORT and DASHBOARD_PORT.
 
 x-program: &program
@@ -43,7 +44,7 @@ services:
       args:
         MVNW_REPOURL: ${MVNW_REPOURL:-}
     hostname: n1
-    command: [agent, --node=n1, --data-dir=/data, --fault-injection=true]
+    command: [agent, --node=n1, "--join=n1:9001,n2:9002,n3:9003", --data-dir=/data, --fault-injection=true]
     ports:
       - "127.0.0.1:${N1_PORT:-9001}:9001"
     volumes:
@@ -58,7 +59,7 @@ services:
   n2:
     <<: *other
     hostname: n2
-    command: [agent, --node=n2, --data-dir=/data, --fault-injection=true]
+    command: [agent, --node=n2, "--join=n1:9001,n2:9002,n3:9003", --data-dir=/data, --fault-injection=true]
     ports:
       - "127.0.0.1:${N2_PORT:-9002}:9002"
     volumes:
@@ -70,7 +71,7 @@ services:
   n3:
     <<: *other
     hostname: n3
-    command: [agent, --node=n3, --data-dir=/data, --fault-injection=true]
+    command: [agent, --node=n3, "--join=n1:9001,n2:9002,n3:9003", --data-dir=/data, --fault-injection=true]
     ports:
       - "127.0.0.1:${N3_PORT:-9003}:9003"
     volumes:

@@ -72,6 +72,15 @@ public record HostPort(String host, int port) {
         }
     }
 
+    /** Whether both are one address. Names are not resolved, except for {@code localhost}. */
+    public boolean isSameAs(HostPort other) {
+        return port == other.port && withoutLocalhost().equalsIgnoreCase(other.withoutLocalhost());
+    }
+
+    private String withoutLocalhost() {
+        return host.equalsIgnoreCase("localhost") ? "127.0.0.1" : host;
+    }
+
     /**
      * Whether a server cannot listen on this address because its port is in use. Fails for any
      * other reason. Also fails if other machines can reach the address, unless {@code

@@ -101,6 +101,7 @@ public record ServerFlag(
                                     "Record a class cache once, in the background, so that nodes"
                                             + " start faster (default: true)."),
                     onOff("supervised", Set.of(MAIN), INHERIT),
+                    list("local-nodes", "NAME[,NAME]", Set.of(MAIN), OWN),
                     // Addresses
                     text("listen", "HOST:PORT", OF_CLUSTER, OWN)
                             .withHelp(

@@ -31,6 +31,8 @@ import java.util.stream.Stream;
  * @param firstPort the port of the default cluster's dashboard; the nodes get the ports after it
  * @param supervised whether a parent process (an agent, or the process of a whole cluster) started
  *     this node; the node ends when its parent process ends
+ * @param localNodes the nodes that the process of a whole cluster has started from its data folder.
+ *     A node trusts them like those that {@code join} names
  * @param startCache whether a cluster or an agent records a class cache for its nodes
  * @param listen the address at which the server listens; takes precedence over server.port
  * @param join members of a running cluster, which the node joins
@@ -74,6 +76,7 @@ public record Settings(
         @Nullable Integer clusterSize,
         @Nullable Integer firstPort,
         boolean supervised,
+        List<String> localNodes,
         @DefaultValue("true") boolean startCache,
         // Addresses
         @Nullable HostPort listen,
@@ -139,6 +142,7 @@ public record Settings(
         config = HomePath.expand(config);
         dataDir = dataDir == null ? null : HomePath.expand(dataDir);
         kvwal = kvwal == null ? null : HomePath.expand(kvwal);
+        localNodes = words(localNodes);
         join = words(join);
         published = words(published);
         zone = Objects.requireNonNullElse(zone, "");

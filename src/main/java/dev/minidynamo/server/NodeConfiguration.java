@@ -1,6 +1,7 @@
 package dev.minidynamo.server;
 
 import dev.minidynamo.api.ThreadLimit;
+import dev.minidynamo.config.HostPort;
 import dev.minidynamo.config.Settings;
 import dev.minidynamo.config.TlsSettings;
 import dev.minidynamo.server.http.LocalNodeRingView;
@@ -46,6 +47,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Creates what a node runs on: its options, threads, clock and network. {@link StoreConfiguration}
@@ -232,7 +234,18 @@ public class NodeConfiguration {
                 AntiEntropyOptions.of(
                         settings.ae(), settings.aeInterval().toMillis(), settings.aeMax()),
                 CoordinatorOptions.of(queuedBytes).withMaxLargeReadBytes(largeReadBytes),
-                new MembershipOptions(fileSource, settings.drain().toMillis()));
+                new MembershipOptions(fileSource, settings.drain().toMillis(), namedMembers()));
+    }
+
+    /** Returns the members whose cluster id the operator vouches for. */
+    private List<NodeId> namedMembers() {
+        return cluster.nodes().stream()
+                .filter(member ->
+                        settings.localNodes().contains(member.id().value())
+                                || settings.seeds().stream()
+                                        .anyMatch(HostPort.parse(member.address())::isSameAs))
+                .map(ClusterConfig.Member::id)
+                .toList();
     }
 
     /**

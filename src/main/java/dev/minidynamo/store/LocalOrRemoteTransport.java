@@ -176,12 +176,12 @@ public final class LocalOrRemoteTransport implements Transport {
         countRead(request, 1);
         if (parts.gossip.addresses().isBypassed() && !request.isGossip()) {
             scheduler.execute(() -> call.answer(BYPASSED));
+        } else if (parts.identity.isWaiting() && !request.isGossip()) {
+            scheduler.execute(() -> call.answer(ClusterIdentity.UNDECIDED));
         } else if (to.equals(self)) {
             scheduler.execute(() -> handleLocally(call));
         } else if (isRefused(to, request)) {
             scheduler.execute(() -> call.answer(OTHER_HISTORY));
-        } else if (!request.isGossip() && parts.identity.mustNotSendTo(to)) {
-            scheduler.execute(() -> call.answer(ClusterIdentity.UNDECIDED));
         } else {
             sendRemotely(call, timeoutMillis);
         }

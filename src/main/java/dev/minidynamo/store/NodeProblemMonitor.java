@@ -36,6 +36,9 @@ public final class NodeProblemMonitor {
     /** For a state that needs the operator, but that also occurs briefly after a start. */
     private static final long SHORT_MILLIS = 3_000;
 
+    /** Longer than copies that start together need to get their branch. */
+    private static final long WAITING_MILLIS = 5_000;
+
     /** Longer than a node waits for silent peers, and than a restart of a peer takes. */
     private static final long LONG_MILLIS = 15_000;
 
@@ -222,7 +225,8 @@ public final class NodeProblemMonitor {
         }
         ClusterStart.Obstacle obstacle = catchUp.clusterStart().obstacle();
         if (obstacle != null) {
-            add(NodeProblem.CATCHING_UP, LONG_MILLIS, catchUp.progress(), obstacle.sentence());
+            long patience = catchUp.clusterIdentity().isWaiting() ? WAITING_MILLIS : LONG_MILLIS;
+            add(NodeProblem.CATCHING_UP, patience, catchUp.progress(), obstacle.sentence());
         } else if (!catchUp.awaitedToSwitch().isEmpty()) {
             add(
                     NodeProblem.REPLACEMENT,

@@ -70,6 +70,10 @@ final class NodeReadiness {
         if (identity.isOutnumbered() || (identity.id() == null && !identity.problem().isEmpty())) {
             return identity.problem();
         }
+        ClusterStart.Obstacle refusal = catchUp.clusterStart().refusal();
+        if (refusal != null) {
+            return refusal.sentence();
+        }
         String whyToFill = whyToFill();
         if (!whyToFill.isEmpty()) {
             wasReady = false;
@@ -96,7 +100,7 @@ final class NodeReadiness {
         if (catchUp.clusterIdentity().isOutnumbered()) {
             return ClusterStanding.OTHER_CLUSTER;
         }
-        return catchUp.clusterStart().obstacle() == null
+        return catchUp.clusterStart().obstacle() == null || catchUp.clusterIdentity().isWaiting()
                 ? ClusterStanding.USUAL
                 : ClusterStanding.FIRST_START;
     }

@@ -163,6 +163,14 @@ final class LocalCluster implements NodePlanner {
         if (!isListed(node, plan)) {
             return joinFlag(plan.cluster());
         }
+        String localNodes =
+                plan.nodes().stream()
+                        .map(local -> local.id().value())
+                        .collect(Collectors.joining(",", "--local-nodes=", ""));
+        return Stream.concat(fileFlags(facts, plan).stream(), Stream.of(localNodes)).toList();
+    }
+
+    private List<String> fileFlags(StartFacts facts, StartPlan plan) {
         if (!facts.isDefault()) {
             // Empty values hide these settings if the node inherits them from the environment.
             return settings.clusterSize() == null && settings.firstPort() == null

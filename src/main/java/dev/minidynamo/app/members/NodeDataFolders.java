@@ -150,11 +150,7 @@ public record NodeDataFolders(Path root) {
 
     /** Returns the ring that a node saved last, or null if it has saved none. */
     public static @Nullable Membership ring(Path folder) {
-        try {
-            return RingFile.decode(Files.readAllBytes(folder.resolve(RingFile.NAME)));
-        } catch (IOException none) {
-            return null;
-        }
+        return new RingFile(new ReadOnlyFileDisk(folder)).read();
     }
 
     /**

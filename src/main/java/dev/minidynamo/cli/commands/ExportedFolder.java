@@ -13,6 +13,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ record ExportedFolder(Path path, OfflineFolder contents) {
      */
     static List<ExportedFolder> open(List<Path> given, List<Path> leftOut) {
         Map<String, Path> byCluster = new LinkedHashMap<>();
-        Map<ClusterId, Path> byClusterId = new LinkedHashMap<>();
+        Map<String, Path> byFamily = new LinkedHashMap<>();
         Map<Path, ExportedFolder> byRealPath = new LinkedHashMap<>();
         for (Path one : given) {
             try {
@@ -43,7 +44,9 @@ record ExportedFolder(Path path, OfflineFolder contents) {
                     }
                     ClusterId clusterId = contents.clusterId();
                     if (clusterId != null) {
-                        byClusterId.putIfAbsent(clusterId, path);
+                        // A cluster that was moved has a new branch, and its older backups belong
+                        // to it.
+                        byFamily.putIfAbsent(HexFormat.of().toHexDigits(clusterId.family()), path);
                     }
                 }
             } catch (IOException e) {
@@ -51,7 +54,7 @@ record ExportedFolder(Path path, OfflineFolder contents) {
             }
         }
         requireOneCluster(byCluster, "the cluster \"%s\"");
-        requireOneCluster(byClusterId, "the cluster with the id %s");
+        requireOneCluster(byFamily, "the cluster whose id begins with %s");
         leftOut.removeIf(other ->
                 byRealPath.values().stream()
                         .anyMatch(read ->

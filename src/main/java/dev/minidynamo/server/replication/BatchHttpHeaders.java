@@ -1,5 +1,7 @@
 package dev.minidynamo.server.replication;
 
+import dev.minidynamo.store.model.ClusterClaim;
+import dev.minidynamo.store.model.ClusterClaim.Status;
 import dev.minidynamo.store.model.ClusterId;
 import dev.minidynamo.store.protocol.BatchHeader;
 import dev.minidynamo.store.protocol.DeadEntryCost;
@@ -9,13 +11,13 @@ import org.eclipse.jetty.http.HttpFields;
 import org.jspecify.annotations.Nullable;
 
 import java.util.HexFormat;
-import java.util.Objects;
 import java.util.function.BiConsumer;
 
 /** The fields of a {@link BatchHeader} that travel as HTTP headers. */
 final class BatchHttpHeaders {
 
     private static final String CLUSTER_ID = "Dynamo-Cluster-Id";
+    private static final String ID_STATUS = "Dynamo-Cluster-Id-Status";
     private static final String NO_ID = "none";
     private static final String DEAD_COST = "Dynamo-Dead-Cost";
     private static final String FULL = "Dynamo-Full";
@@ -27,7 +29,11 @@ final class BatchHttpHeaders {
     static void write(BatchHeader header, BiConsumer<String, String> out) {
         out.accept(HorizonHeader.NAME, HorizonHeader.format(header.horizon()));
         out.accept(DEAD_COST, header.deadEntryCost() == DeadEntryCost.HIGH ? "high" : "low");
-        out.accept(CLUSTER_ID, Objects.toString(header.clusterId(), NO_ID));
+        ClusterClaim claim = header.claim();
+        out.accept(CLUSTER_ID, claim == null ? NO_ID : claim.id().toString());
+        if (claim != null && claim.status() != Status.HELD) {
+            out.accept(ID_STATUS, claim.isCopied() ? "copied" : "new");
+        }
         if (header.full()) {
             out.accept(FULL, "true");
         }
@@ -43,18 +49,28 @@ final class BatchHttpHeaders {
             throws MalformedMessageException {
         return decoded.with(
                 HorizonHeader.parse(fields.get(HorizonHeader.NAME)),
-                clusterId(fields.get(CLUSTER_ID)),
+                claim(fields),
                 fields.contains(DEAD_COST, "high") ? DeadEntryCost.HIGH : DeadEntryCost.LOW,
                 fields.contains(FULL, "true"));
     }
 
-    private static @Nullable ClusterId clusterId(@Nullable String text)
+    private static @Nullable ClusterClaim claim(HttpFields fields)
             throws MalformedMessageException {
-        if (text == null) {
+        String id = fields.get(CLUSTER_ID);
+        if (id == null) {
             throw new MalformedMessageException(CLUSTER_ID + " is missing");
         }
+        if (id.equals(NO_ID)) {
+            return null;
+        }
+        Status status =
+                switch (fields.get(ID_STATUS)) {
+                    case "new" -> Status.NEW;
+                    case "copied" -> Status.COPIED;
+                    case null, default -> Status.HELD;
+                };
         try {
-            return text.equals(NO_ID) ? null : new ClusterId(HexFormat.fromHexDigitsToLong(text));
+            return new ClusterClaim(new ClusterId(HexFormat.fromHexDigitsToLong(id)), status);
         } catch (IllegalArgumentException notHexadecimal) {
             throw new MalformedMessageException(CLUSTER_ID + " is not a hexadecimal number");
         }

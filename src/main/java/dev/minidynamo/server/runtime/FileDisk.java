@@ -2,6 +2,7 @@ package dev.minidynamo.server.runtime;
 
 import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.DiskFile;
+import dev.minidynamo.store.ports.FileTimes;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -349,6 +350,18 @@ public final class FileDisk implements Disk, AutoCloseable {
 
     private static boolean isPosix(Path path) {
         return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+    }
+
+    @Override
+    public FileTimes times(String path) throws IOException {
+        return timesOf(resolve(path));
+    }
+
+    static FileTimes timesOf(Path file) throws IOException {
+        BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+        return new FileTimes(
+                attributes.creationTime().to(TimeUnit.NANOSECONDS),
+                attributes.lastModifiedTime().to(TimeUnit.NANOSECONDS));
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.minidynamo.server.runtime;
 
 import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.DiskFile;
+import dev.minidynamo.store.ports.FileTimes;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -72,6 +73,11 @@ public record ReadOnlyFileDisk(Path root) implements Disk {
     @Override
     public List<String> list(String directory) throws IOException {
         return exists(directory) ? FileDisk.namesIn(root.resolve(directory)) : List.of();
+    }
+
+    @Override
+    public FileTimes times(String path) throws IOException {
+        return FileDisk.timesOf(root.resolve(path));
     }
 
     @Override

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.function.BiConsumer;
 
-/** Says how far the first start of a cluster has come, as a node that has started empty sees it. */
+/** Says what a node that is empty, or has a copied or foreign folder, waits for at its start. */
 public interface ClusterStart {
 
     /** The pause before a request is repeated during the start. */
@@ -16,6 +16,11 @@ public interface ClusterStart {
                 @Override
                 public boolean isUnderWay() {
                     return false;
+                }
+
+                @Override
+                public @Nullable Obstacle refusal() {
+                    return null;
                 }
 
                 @Override
@@ -41,6 +46,9 @@ public interface ClusterStart {
     /** Returns what this node waits for before it may catch up, or null. */
     @Nullable Obstacle obstacle();
 
+    /** Returns why this node serves no clients at all, or null if it serves them. */
+    @Nullable Obstacle refusal();
+
     /** Whether a request that has failed, and has this much time left, should be repeated. */
     default boolean allowsRetry(long remainingMillis) {
         return isUnderWay() && remainingMillis > 2 * RETRY_MILLIS;
@@ -48,7 +56,7 @@ public interface ClusterStart {
 
     /** Passes the obstacle to {@code fail} or, if there is none, the reason without advice. */
     default void explain(String reason, BiConsumer<String, @Nullable String> fail) {
-        Obstacle obstacle = obstacle();
+        Obstacle obstacle = refusal() == null ? obstacle() : refusal();
         if (obstacle == null) {
             fail.accept(reason, null);
         } else {

@@ -1,13 +1,19 @@
 package dev.minidynamo.store.model;
 
-import org.jspecify.annotations.Nullable;
-
-/** A random number that tells a cluster from other clusters with the same name and members. */
+/**
+ * A random number that tells a cluster from other clusters with the same name and members. Its
+ * upper half is the <i>family</i>, which all copies of a cluster share. Its lower half is the
+ * <i>branch</i>, which a copy of a whole cluster draws anew.
+ */
 public record ClusterId(long value) {
 
-    /** Whether both ids are known, and belong to different clusters. */
-    public static boolean differ(@Nullable ClusterId one, @Nullable ClusterId other) {
-        return one != null && other != null && !one.equals(other);
+    public int family() {
+        return (int) (value >>> Integer.SIZE);
+    }
+
+    /** Returns the id of another branch of this family. */
+    public ClusterId withBranch(int branch) {
+        return new ClusterId(((long) family() << Integer.SIZE) | Integer.toUnsignedLong(branch));
     }
 
     /** Returns the id as 16 hexadecimal digits. */

@@ -34,6 +34,9 @@ public interface Disk {
     /** Makes creations, renames and deletions in a directory durable. */
     void syncDirectory(String directory) throws IOException;
 
+    /** Returns the times of a file that exists. */
+    FileTimes times(String path) throws IOException;
+
     long usableBytes() throws IOException;
 
     /** Returns the path under which an operator finds a file or directory. */

@@ -28,7 +28,7 @@ public enum ReadEligibility {
     UNCHECKED,
     /**
      * Some seconds after its start, the node has still not heard all peers that may run, so its
-     * data may be an old backup. It answers sloppy reads.
+     * data may be an old snapshot. It answers sloppy reads.
      */
     CUT_OFF,
     /** The node started without data, and has not yet been synchronised. */
@@ -39,8 +39,8 @@ public enum ReadEligibility {
      */
     NO_CLUSTER_YET,
     /**
-     * The node was down for longer than the grace period, or started from an old backup. So it may
-     * hold deleted values.
+     * The node was down for longer than the grace period, or started from a copy of its folder. So
+     * it may hold deleted values.
      */
     AWAY,
     /** The node has lost records, and does not know their keys. */

@@ -217,12 +217,8 @@ public final class Replica {
         if (hinted == null && read.known() != null && store.holds(read.key(), read.known())) {
             return new Reply.Same();
         }
-        // An empty node, or a backup that has met no peer, cannot know that a key was never written
-        // (P3).
-        boolean mayLackKey =
-                hinted == null
-                        && (eligibility == ReadEligibility.NO_CLUSTER_YET
-                                || (eligibility == ReadEligibility.CUT_OFF && store.restored()));
+        // An empty node cannot know that a key was never written (P3).
+        boolean mayLackKey = hinted == null && eligibility == ReadEligibility.NO_CLUSTER_YET;
         return switch (store.read(read.key())) {
             case Reply.Missing() ->
                     mayLackKey ? Reply.Refused.CATCHING_UP : toReply(hinted, read.known());
@@ -276,9 +272,7 @@ public final class Replica {
     }
 
     private boolean refusesLists() {
-        ReadEligibility eligibility = listEligibility.get();
-        return !eligibility.allows(true)
-                || (eligibility == ReadEligibility.CUT_OFF && store.restored());
+        return !listEligibility.get().allows(/* sloppy= */ true);
     }
 
     /** Returns what this node holds for a key, including hints. */

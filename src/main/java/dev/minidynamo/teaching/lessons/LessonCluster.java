@@ -107,6 +107,7 @@ public class LessonCluster {
         order = new ArrayList<>(SimClusterSpec.order(SimCluster.ring(spec.config()), key));
         // The nodes that have not joined the ring yet come last.
         IntStream.range(order.size(), spec.nodes()).forEach(order::add);
+        cluster.nodes.forEach(SimNode::joinAll);
         cluster.nodes.forEach(SimNode::boot);
         cluster.loop.runFor(WARM_UP_MILLIS);
         writeOtherKeys(setup.otherKeys());

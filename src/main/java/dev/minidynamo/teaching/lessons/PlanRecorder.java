@@ -107,6 +107,7 @@ public final class PlanRecorder implements SimClients.Invoker {
                         new SimulationPlan(
                                 plan.seed(), overrides.applyTo(plan.spec()), plan.steps()),
                         nodes);
+        cluster.nodes.forEach(SimNode::joinAll);
         cluster.keys.set(0, first);
         recorder =
                 new SimClusterRecorder(

@@ -7,7 +7,10 @@ import dev.minidynamo.store.model.Key;
 
 import java.util.List;
 
-/** Backups of all nodes, which an operator later starts as a separate cluster. */
+/**
+ * Snapshots of all disks, which an operator later starts as a separate cluster. Unlike copies of
+ * the folders, they keep the id of the original cluster.
+ */
 final class ClusterFork {
 
     /**
@@ -23,25 +26,19 @@ final class ClusterFork {
     private static final long REMOVAL_MILLIS = SimNodeOptions.GRACE_MILLIS + 4_000;
 
     private final SimCluster original;
-    private final List<FolderCopy> backups;
+    private final List<FolderCopy> snapshots;
     private final long copiedMillis;
 
-    ClusterFork(SimCluster original, boolean wholeFolders) {
+    ClusterFork(SimCluster original) {
         this.original = original;
         this.copiedMillis = original.loop.nowMillis();
-        this.backups =
-                original.nodes.stream()
-                        .map(node ->
-                                wholeFolders
-                                        ? FolderCopy.whole(node)
-                                        : FolderCopy.byTheManual(node))
-                        .toList();
+        this.snapshots = original.nodes.stream().map(FolderCopy::snapshot).toList();
     }
 
     /**
-     * Starts the backups as a separate cluster, runs it up to the present time of the original
+     * Starts the snapshots as a separate cluster, runs it up to the present time of the original
      * cluster, and returns the folder of one node. The run is deterministic, so forks with the same
-     * backups, the same end time and the same {@code deletes} have the same history.
+     * snapshots, the same end time and the same {@code deletes} have the same history.
      *
      * @param deletes whether the fork deletes a key that no client of the original cluster uses
      */
@@ -52,14 +49,14 @@ final class ClusterFork {
         long lifeMillis = START_MILLIS + (deletes ? REMOVAL_MILLIS : 0);
         fork.loop.runFor(Math.max(copiedMillis, now - lifeMillis));
         for (SimNode copy : fork.nodes) {
-            backups.get(copy.index).replace(copy);
+            snapshots.get(copy.index).replace(copy);
             copy.boot();
         }
         if (deletes) {
             fork.after(START_MILLIS, () -> delete(fork.nodes.getFirst()));
         }
         fork.loop.runFor(now - fork.loop.nowMillis());
-        return FolderCopy.whole(fork.nodes.get(node));
+        return FolderCopy.snapshot(fork.nodes.get(node));
     }
 
     private static void delete(SimNode through) {

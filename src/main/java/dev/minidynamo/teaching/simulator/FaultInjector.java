@@ -7,6 +7,7 @@ import dev.minidynamo.teaching.simulator.SimNode.End;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /** Applies a {@link Fault} to the cluster, and reverts it when its time is over. */
@@ -49,12 +50,28 @@ public final class FaultInjector {
                 restoreAfter(millis, node, () -> backup.copyOver(node));
             }
             case FORKED_FOLDER -> {
-                ClusterFork fork = new ClusterFork(cluster, (amount & 1) != 0);
+                ClusterFork fork = new ClusterFork(cluster);
                 restoreAfter(millis, node, () -> fork.run(a, (amount & 2) != 0).replace(node));
             }
             case FOREIGN_FOLDER -> {
                 node.runInFolder(UnrelatedCluster.folderOf(cluster, a));
                 undoAfter(millis, node::returnToOwnFolder);
+            }
+            case PLAIN_COPY -> {
+                FolderCopy copy = FolderCopy.plain(node);
+                Consumer<SimNode> restore = amount % 2 == 0 ? copy::replace : copy::copyOver;
+                restoreAfter(millis, node, () -> restore.accept(node));
+            }
+            case MOVED_FOLDER -> {
+                node.endFor(End.KILL, millis);
+                node.disk().paths().forEach(path -> node.disk().file(path).isCopy = true);
+            }
+            case FOLDER_OF_A_COPY -> {
+                FolderCopy folder = UnrelatedCluster.folderOfACopy(cluster, a);
+                if (folder != null) {
+                    node.runInFolder(folder);
+                    undoAfter(millis, node::returnToOwnFolder);
+                }
             }
             case FOLDER_DELETED -> node.deleteFolder();
             case SMALL_MEMORY -> node.limitMemory(amount);

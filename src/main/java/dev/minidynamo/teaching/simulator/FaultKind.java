@@ -111,9 +111,8 @@ public enum FaultKind {
     /** Like {@link #MANUAL_BACKUP}, but the files that the backup lacks stay in the folder. */
     BACKUP_COPIED_OVER(FaultGroup.DISKS),
     /**
-     * Backups of all nodes run as a separate cluster. After {@code millis} milliseconds, the node
-     * gets its folder from there. Bit 0 of {@code amount} selects whole folders as backups, and bit
-     * 1 lets the separate cluster delete a key.
+     * Snapshots of all disks run as a separate cluster. After {@code millis} milliseconds, the node
+     * gets its disk from there. Bit 1 of {@code amount} lets the separate cluster delete a key.
      */
     FORKED_FOLDER(FaultGroup.DISKS),
     /** The folder is deleted while the process runs. The files that are open still work. */
@@ -129,7 +128,16 @@ public enum FaultKind {
      * For some time, the node runs in the folder of an unrelated cluster with the same {@code
      * nodes.json}. It then gets its own folder back.
      */
-    FOREIGN_FOLDER(FaultGroup.DISKS);
+    FOREIGN_FOLDER(FaultGroup.DISKS),
+    /**
+     * The folder is replaced by what {@code cp -r} has copied {@code millis} milliseconds ago. If
+     * {@code amount} is odd, the folder is not emptied first.
+     */
+    PLAIN_COPY(FaultGroup.DISKS),
+    /** The node is down for some time, and its folder moves to another file system. */
+    MOVED_FOLDER(FaultGroup.DISKS),
+    /** Like {@link #FOREIGN_FOLDER}, with a cluster that has started from copies of all folders. */
+    FOLDER_OF_A_COPY(FaultGroup.DISKS);
 
     /** The group in which users can select this fault. */
     public final FaultGroup group;

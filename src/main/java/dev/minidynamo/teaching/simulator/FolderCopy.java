@@ -4,22 +4,36 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Files that an operator has copied from the data folder of a node, by their paths. */
-public record FolderCopy(Map<String, byte[]> files) {
+/**
+ * Files that an operator has copied from the data folder of a node, by their paths.
+ *
+ * @param isSnapshot whether the files keep their times, as in a snapshot of the whole disk
+ */
+public record FolderCopy(Map<String, byte[]> files, boolean isSnapshot) {
 
     /** The files of a backup besides the segments of the log; see {@code docs/emergencies.md}. */
     private static final List<String> BACKED_UP =
             List.of("clock", "cluster-id", "ring", "earlier", "kv/manifest", "kv/complete");
 
-    public static FolderCopy whole(SimNode node) {
+    /** Takes a snapshot of the disk, which a node cannot tell from its folder after a crash. */
+    public static FolderCopy snapshot(SimNode node) {
+        return new FolderCopy(filesOf(node), true);
+    }
+
+    /** Copies all files, as {@code cp -r} or a move to another file system does. */
+    public static FolderCopy plain(SimNode node) {
+        return new FolderCopy(filesOf(node), false);
+    }
+
+    private static Map<String, byte[]> filesOf(SimNode node) {
         Map<String, byte[]> files = new TreeMap<>();
         node.disk().paths().forEach(path -> files.put(path, node.disk().file(path).bytes()));
-        return new FolderCopy(files);
+        return files;
     }
 
     /** Copies the files that the section "Backup" of the manual names. */
     public static FolderCopy byTheManual(SimNode node) {
-        FolderCopy copy = whole(node);
+        FolderCopy copy = plain(node);
         node.disk().paths().stream().filter(path -> !isBackedUp(path)).forEach(copy.files::remove);
         return copy;
     }
@@ -36,7 +50,10 @@ public record FolderCopy(Map<String, byte[]> files) {
 
     /** Overwrites files of the same names and leaves the others, as {@code cp -r} does. */
     public void copyOver(SimNode node) {
-        files.forEach(
-                (path, bytes) -> node.disk().directory.copyIn(path, SimFile.of(bytes.clone())));
+        files.forEach((path, bytes) -> {
+            SimFile file = SimFile.of(bytes.clone());
+            file.isCopy = !isSnapshot;
+            node.disk().directory.copyIn(path, file);
+        });
     }
 }

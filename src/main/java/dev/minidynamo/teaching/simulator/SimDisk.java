@@ -4,6 +4,7 @@ import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.DiskFile;
 import dev.minidynamo.store.ports.DiskFullException;
+import dev.minidynamo.store.ports.FileTimes;
 
 import org.jspecify.annotations.Nullable;
 
@@ -285,6 +286,14 @@ public final class SimDisk implements Disk {
     public void syncDirectory(String path) throws IOException {
         enter(Operation.SYNC_DIRECTORY, path);
         directory.sync(path);
+    }
+
+    @Override
+    public FileTimes times(String path) throws IOException {
+        enter(Operation.LIST, path);
+        // The disk has no clock. It is enough that a copy has other times than its original.
+        long time = file(path).isCopy ? 1 : 0;
+        return new FileTimes(time, time);
     }
 
     @Override

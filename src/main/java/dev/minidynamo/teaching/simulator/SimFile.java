@@ -18,6 +18,9 @@ public final class SimFile {
     private int process;
     private int handles;
 
+    /** Whether a program such as {@code cp} has created this file, so that it has new times. */
+    boolean isCopy;
+
     /** A write or, if {@code newSize} is not negative, a change of the length. */
     private record Change(int position, byte[] bytes, int newSize) {
 

@@ -68,6 +68,9 @@ public final class SimNode {
     /** The limit of the memory for keys. */
     private long indexBytes = StoreOptions.UNLIMITED_INDEX_BYTES;
 
+    /** The nodes that {@code --join} names. */
+    private List<NodeId> named = List.of();
+
     private boolean newcomer;
     boolean gone;
     private int file;
@@ -191,7 +194,7 @@ public final class SimNode {
 
     private void assemble(ClusterConfig config, NodeEnvironment environment) {
         NodeOptions options =
-                SimNodeOptions.node(id, config, comparison(), cluster.spec, indexBytes);
+                SimNodeOptions.node(id, config, comparison(), cluster.spec, indexBytes, named);
         cluster.nodeFactory
                 .assembly(options, environment)
                 .assemble(assembled -> run(assembled, config), this::notStarted);
@@ -203,7 +206,18 @@ public final class SimNode {
      */
     public void bootAsNewcomer() {
         newcomer = true;
+        joinAll();
         boot();
+    }
+
+    /** Lets {@code --join} name these nodes from the next start on. */
+    public void join(List<NodeId> nodes) {
+        named = nodes;
+    }
+
+    /** Lets {@code --join} name all nodes, as the command that starts a whole cluster does. */
+    public void joinAll() {
+        join(cluster.nodes.stream().map(other -> other.id).toList());
     }
 
     void startLate() {

@@ -5,6 +5,7 @@ import dev.minidynamo.store.antientropy.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.hints.HintOptions;
 import dev.minidynamo.store.membership.MembershipOptions;
+import dev.minidynamo.store.membership.NodesFileDifference;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.SiblingLimits;
@@ -13,6 +14,8 @@ import dev.minidynamo.store.storage.StoreOptions.Maintenance;
 import dev.minidynamo.store.storage.wal.LogOptions;
 import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.simulator.SimClusterSpec.Comparison;
+
+import java.util.List;
 
 /**
  * The options of simulated nodes. Compared to production, they use seconds instead of days, and
@@ -118,7 +121,8 @@ public final class SimNodeOptions {
             ClusterConfig config,
             Comparison comparison,
             SimClusterSpec spec,
-            long indexBytes) {
+            long indexBytes,
+            List<NodeId> named) {
         SyncMode sync = spec.sync();
         boolean tight = spec.sizes() == SimClusterSpec.Sizes.TIGHT;
         boolean unequal = spec.sizes() == SimClusterSpec.Sizes.UNEQUAL;
@@ -165,7 +169,8 @@ public final class SimNodeOptions {
                         SEGMENT_BYTES),
                 antiEntropy,
                 coordinator(factor * HINT_AGE_MILLIS, spec),
-                MembershipOptions.DEFAULT);
+                new MembershipOptions(
+                        NodesFileDifference.Source.DEFAULT, /* drainMillis= */ 0, named));
     }
 
     private static CoordinatorOptions coordinator(long maxOperationMillis, SimClusterSpec spec) {

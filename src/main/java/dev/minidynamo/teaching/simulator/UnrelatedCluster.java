@@ -16,6 +16,9 @@ final class UnrelatedCluster {
     /** The time for which the cluster runs before its client writes, and again afterwards. */
     private static final long STEP_MILLIS = 2_000;
 
+    /** The time in which copies of all folders get their branch, and catch up. */
+    private static final long BRANCH_MILLIS = 6_000;
+
     private UnrelatedCluster() {}
 
     /**
@@ -30,7 +33,28 @@ final class UnrelatedCluster {
         other.nodes.forEach(SimNode::boot);
         other.after(STEP_MILLIS, () -> changeKeys(other.nodes.getFirst().node(), other.keys));
         other.loop.runFor(2 * STEP_MILLIS);
-        return FolderCopy.whole(other.nodes.get(node));
+        return FolderCopy.snapshot(other.nodes.get(node));
+    }
+
+    /**
+     * Like {@link #folderOf}, for a cluster that starts from copies of the present folders of the
+     * original. Returns null if that cluster does not come up, for example because a folder is
+     * lost.
+     */
+    static @Nullable FolderCopy folderOfACopy(SimCluster original, int node) {
+        SimulationPlan plan = new SimulationPlan(~original.plan.seed(), original.spec, List.of());
+        SimCluster other = new SimCluster(plan, original.nodeFactory);
+        other.loop.runFor(Math.max(0, original.loop.nowMillis() - BRANCH_MILLIS - STEP_MILLIS));
+        for (SimNode copy : other.nodes) {
+            FolderCopy.plain(original.nodes.get(copy.index)).replace(copy);
+            copy.boot();
+        }
+        other.after(BRANCH_MILLIS, () -> changeKeys(other.nodes.getFirst().node(), other.keys));
+        other.loop.runFor(BRANCH_MILLIS + STEP_MILLIS);
+        Node running = other.nodes.get(node).node();
+        return running == null || running.catchUp().clusterIdentity().id() == null
+                ? null
+                : FolderCopy.snapshot(other.nodes.get(node));
     }
 
     private static void changeKeys(@Nullable Node through, List<Key> keys) {

@@ -84,6 +84,7 @@ class SettingSourcesTest {
                     new Row("cluster-size", "5", 5),
                     new Row("first-port", "8090", 8090),
                     new Row("supervised", "1", true),
+                    new Row("local-nodes", List.of("n1", "n2")),
                     new Row("start-cache", "false", false),
                     new Row("listen", "h:1", new HostPort("h", 1)),
                     new Row("addr", "h:2", new HostPort("h", 2)),

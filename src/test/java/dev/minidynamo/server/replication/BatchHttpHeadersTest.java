@@ -3,6 +3,7 @@ package dev.minidynamo.server.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.minidynamo.store.model.ClusterClaim;
 import dev.minidynamo.store.model.ClusterId;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.BatchHeader;
@@ -13,16 +14,24 @@ import dev.minidynamo.store.protocol.RecordCountWatermark;
 
 import org.eclipse.jetty.http.HttpFields;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class BatchHttpHeadersTest {
 
     private static final BatchHeader DECODED =
             new BatchHeader(new NodeId("n1"), 1, 2, 3, RecordCountWatermark.NONE);
 
-    @Test
-    void allFieldsTravelWithThoseThatTheLastReleaseNeeds() throws MalformedMessageException {
+    @ParameterizedTest
+    @EnumSource
+    void allFieldsTravelWithThoseThatTheLastReleaseNeeds(ClusterClaim.Status status)
+            throws MalformedMessageException {
         BatchHeader current =
-                DECODED.with(Horizon.LOST, new ClusterId(-2), DeadEntryCost.HIGH, true);
+                DECODED.with(
+                        Horizon.LOST,
+                        new ClusterClaim(new ClusterId(-2), status),
+                        DeadEntryCost.HIGH,
+                        true);
         HttpFields.Mutable fields = HttpFields.build();
         BatchHttpHeaders.write(current, fields::add);
         assertThat(BatchHttpHeaders.read(DECODED, fields)).isEqualTo(current);
@@ -35,7 +44,7 @@ class BatchHttpHeadersTest {
         BatchHeader none =
                 BatchHttpHeaders.read(DECODED, withHorizon().add("Dynamo-Cluster-Id", "none"));
 
-        assertThat(none.clusterId()).isNull();
+        assertThat(none.claim()).isNull();
         assertThatThrownBy(() -> BatchHttpHeaders.read(DECODED, withHorizon()))
                 .hasMessage("Dynamo-Cluster-Id is missing");
     }

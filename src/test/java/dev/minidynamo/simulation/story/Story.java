@@ -113,6 +113,9 @@ public final class Story {
         cluster = new SimCluster(setup.plan(), this::assembly);
         monitor = new StoryMonitor(cluster, new Observers());
         cluster.setListener(monitor);
+        if (setup.joinsAll()) {
+            cluster.nodes.forEach(SimNode::joinAll);
+        }
         StoryEnding.add(this);
     }
 
@@ -600,9 +603,25 @@ public final class Story {
         return remember(FolderCopy.byTheManual(machine(node)));
     }
 
-    /** Copies all files, so that the copy looks like a folder after a crash. */
+    /** Takes a snapshot of the disk, which looks like a folder after a crash. */
     public FolderCopy snapshot(int node) {
-        return remember(FolderCopy.whole(machine(node)));
+        return remember(FolderCopy.snapshot(machine(node)));
+    }
+
+    /** Copies all files, as {@code cp -r} does. */
+    public FolderCopy copyFolder(int node) {
+        return remember(FolderCopy.plain(machine(node)));
+    }
+
+    /** Restarts a node after its folder has moved to another file system. */
+    public void moveFolder(int node) {
+        restart(node);
+        inject(FaultKind.MOVED_FOLDER, node, 0);
+    }
+
+    /** Lets {@code --join} name these nodes from the next start of a node on. */
+    public void join(int node, int... named) {
+        machine(node).join(IntStream.of(named).mapToObj(SimClusterSpec::id).toList());
     }
 
     private FolderCopy remember(FolderCopy copy) {
@@ -620,7 +639,7 @@ public final class Story {
     public void replaceFolder(int node, FolderCopy copy) {
         FaultKind own =
                 copy.files().containsKey("node.json")
-                        ? FaultKind.OLD_BACKUP
+                        ? copy.isSnapshot() ? FaultKind.OLD_BACKUP : FaultKind.PLAIN_COPY
                         : FaultKind.MANUAL_BACKUP;
         changeFolder(ownCopies.contains(copy) ? own : FaultKind.FORKED_FOLDER, node, copy::replace);
     }
@@ -647,7 +666,7 @@ public final class Story {
 
     /** Returns a separate cluster with these folders, at the same time. It is not started. */
     public Story fork(List<FolderCopy> folders) {
-        Story fork = ofNodes(folders.size()).notStarted();
+        Story fork = ofNodes(folders.size()).seed(~cluster.plan.seed()).notStarted();
         fork.waitFor(now());
         fork.nodes().forEach(node -> folders.get(node).replace(fork.machine(node)));
         return fork;

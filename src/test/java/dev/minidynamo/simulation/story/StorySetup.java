@@ -44,6 +44,7 @@ public final class StorySetup {
     private int w = 2;
     private long seed = 1;
     private long drainMillis;
+    private boolean joinsAll;
     private SimClusterSpec.Comparison comparison = SimClusterSpec.Comparison.ALWAYS;
     private SyncMode sync = SyncMode.ALWAYS;
     private BiFunction<Integer, StoreOptions, StoreOptions> store = (_, options) -> options;
@@ -86,6 +87,19 @@ public final class StorySetup {
     public StorySetup drain(long millis) {
         drainMillis = millis;
         return this;
+    }
+
+    /**
+     * Starts each node with a {@code --join} that names all nodes, as Compose does. An empty or
+     * restored node then takes the id of a single peer.
+     */
+    public StorySetup withJoin() {
+        joinsAll = true;
+        return this;
+    }
+
+    boolean joinsAll() {
+        return joinsAll;
     }
 
     /** Chooses other latencies of messages and disks. */
@@ -208,7 +222,10 @@ public final class StorySetup {
                         hints.apply(given.hints()),
                         antiEntropy.apply(given.antiEntropy()),
                         coordinator.apply(given.coordinator()),
-                        new MembershipOptions(given.membership().fileSource(), drainMillis)),
+                        new MembershipOptions(
+                                given.membership().fileSource(),
+                                drainMillis,
+                                given.membership().named())),
                 environment);
     }
 }

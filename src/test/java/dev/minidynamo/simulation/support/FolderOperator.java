@@ -1,9 +1,11 @@
 package dev.minidynamo.simulation.support;
 
 import dev.minidynamo.store.NodeProblem;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.tombstones.horizon.PurgeHorizon;
 import dev.minidynamo.teaching.simulator.FaultInjector;
 import dev.minidynamo.teaching.simulator.FaultKind;
+import dev.minidynamo.teaching.simulator.FolderCopy;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimCluster;
@@ -44,6 +46,7 @@ final class FolderOperator {
 
     private void look() {
         start();
+        vouchForTheLastHolders();
         for (SimNode node : cluster.nodes) {
             if (hasFoundedAnotherCluster(node)) {
                 moveAwayAndWipe(node);
@@ -61,11 +64,38 @@ final class FolderOperator {
             }
             if (!refused.isEmpty() && isReplaced(node)) {
                 node.endFor(SimNode.End.KILL, 200);
-                List.of("node.json", "kv/horizon").forEach(node.disk()::remove);
+                FolderCopy.plain(node).replace(node);
             } else if (isStuckOnAFork(node)) {
                 node.endFor(SimNode.End.KILL, 200);
             }
         }
+    }
+
+    /**
+     * Restarts the nodes that ask for {@code --join}, but only if all members run, and fewer than
+     * half of them still have their id. In all other cases, the nodes have to manage by themselves.
+     */
+    private void vouchForTheLastHolders() {
+        List<SimNode> members = cluster.members();
+        if (members.stream().anyMatch(member -> member.node() == null)) {
+            return;
+        }
+        List<NodeId> holders =
+                members.stream()
+                        .filter(member -> member.node().catchUp().clusterIdentity().id() != null)
+                        .map(member -> member.id)
+                        .toList();
+        for (SimNode node : members) {
+            if (2 * holders.size() < members.size() && asksForJoin(node)) {
+                node.join(holders);
+                node.endFor(SimNode.End.KILL, 200);
+            }
+        }
+    }
+
+    private static boolean asksForJoin(SimNode node) {
+        return node.node().problemMonitor().problems().stream()
+                .anyMatch(problem -> problem.text().contains("--join="));
     }
 
     private void moveAwayAndWipe(SimNode node) {

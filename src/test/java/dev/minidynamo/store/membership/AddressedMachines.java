@@ -127,6 +127,7 @@ final class AddressedMachines {
 
         private ClusterConfig file;
         private Source source;
+        private List<NodeId> named = List.of();
         private boolean sharesRings = true;
         private Machine receiver = this;
 
@@ -160,6 +161,7 @@ final class AddressedMachines {
         void startWithoutFile(Machine seed) {
             file = seed.node().ring().members().config();
             source = Source.MEMBERS;
+            named = List.of(seed.member.id());
             restart();
         }
 
@@ -259,7 +261,7 @@ final class AddressedMachines {
                             given.hints(),
                             given.antiEntropy(),
                             given.coordinator(),
-                            new MembershipOptions(source, /* drainMillis= */ 0));
+                            new MembershipOptions(source, /* drainMillis= */ 0, named));
             // The cache of the other simulations would keep a ring for each choice of addresses.
             return new NodeAssembly(options, ports.withRemote(transport(ports)));
         }

@@ -199,11 +199,12 @@ class TwoMachinesUnderOneNameTest {
         BatchHeader usual = n3.node().header();
         BatchHeader ofEmptyNode =
                 new BatchHeader(
-                        usual.sender(),
-                        usual.ringFingerprint(),
-                        usual.timestamp(),
-                        n3.node().failureDetector().clusterMillis(),
-                        RecordCountWatermark.NONE);
+                                usual.sender(),
+                                usual.ringFingerprint(),
+                                usual.timestamp(),
+                                n3.node().failureDetector().clusterMillis(),
+                                RecordCountWatermark.NONE)
+                        .with(usual.horizon(), usual.claim(), usual.deadEntryCost(), false);
         RequestBatch.Item item =
                 new RequestBatch.Item(1_000, Priority.CLIENT, new Request.TreeHashes(0, List.of()));
         assertThat(n1.node().failureDetector().mayAnswer(usual.sender())).isTrue();

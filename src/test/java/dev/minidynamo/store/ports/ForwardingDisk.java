@@ -48,6 +48,11 @@ public class ForwardingDisk implements Disk {
     }
 
     @Override
+    public FileTimes times(String path) throws IOException {
+        return real.times(path);
+    }
+
+    @Override
     public long usableBytes() throws IOException {
         return real.usableBytes();
     }

@@ -70,7 +70,10 @@ class GoldenDirectoryTest {
         StoreFixture fixture = written();
         List<String> files =
                 Stream.concat(FILES.stream(), Stream.of("kv/horizon")).sorted().toList();
-        assertThat(fixture.disk.paths()).isEqualTo(files);
+        assertThat(fixture.disk.paths())
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.concat(files.stream(), Stream.of("kv/marker.1", "kv/origin"))
+                                .toList());
         TreeMap<String, String> now = new TreeMap<>();
         TreeMap<String, String> kept = new TreeMap<>();
         for (String path : files) {

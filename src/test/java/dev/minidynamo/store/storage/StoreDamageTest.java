@@ -313,7 +313,11 @@ class StoreDamageTest {
         fixture.store().upkeep().snapshot(done -> {});
         fixture.store().files().clock().setSynchronised(true, () -> {});
         fixture.loop.runFor(3_000);
-        List<String> paths = fixture.disk.paths();
+        // The marker is never read, and has another name after each start.
+        List<String> paths =
+                fixture.disk.paths().stream()
+                        .filter(path -> !path.startsWith("kv/marker."))
+                        .toList();
         assertThat(paths).contains("kv/0000000001.seg", "kv/manifest", "kv/snapshot", "node.json");
         for (String path : paths) {
             fixture.killProcess();

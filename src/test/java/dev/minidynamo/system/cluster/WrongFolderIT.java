@@ -80,7 +80,9 @@ class WrongFolderIT {
                                             log)
                                     .exitStatus())
                     .isEqualTo(2);
-            assertThat(log).content().contains("the folders do not belong together", "with the id");
+            assertThat(log)
+                    .content()
+                    .contains("the folders do not belong together", "whose id begins with");
 
             real.kill("n3");
             FileSystemUtils.deleteRecursively(data(real, "n3"));
@@ -155,11 +157,18 @@ class WrongFolderIT {
                                     "*"))) {
                 assertThat(refused.statusCode()).isEqualTo(503);
                 assertThat(refused.body())
-                        .contains(missing, "; start it, with an empty folder if its data is lost");
+                        .contains(missing, "an empty folder only if its data is lost");
             }
 
-            cluster.restart("n1");
+            cluster.launch("n1", List.of());
+            String join = "--join=127.0.0.1:" + cluster.port("n1");
+            cluster.await("n2 asks for --join", () -> cluster.log("n2").contains(join));
+            assertThat(cluster.put("n2", "seat?timeout=300", "Bob")).isEqualTo(503);
             assertThat(cluster.log("n1")).contains("It has been used before.");
+            cluster.kill("n2");
+            cluster.awaitDown("n1", "n2");
+            cluster.launch("n2", List.of(join));
+            cluster.awaitSettled();
             assertThat(cluster.get("n2", "seat?mode=strict")).isEqualTo("Ann");
         }
     }

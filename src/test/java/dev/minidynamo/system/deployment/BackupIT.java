@@ -121,7 +121,7 @@ class BackupIT {
     }
 
     /**
-     * A backup runs as a cluster of its own for weeks, and then two of its folders are mixed with
+     * A clone runs as a cluster of its own for weeks, and then two of its folders are mixed with
      * one folder of the real cluster.
      */
     @Test
@@ -130,7 +130,10 @@ class BackupIT {
         setClocks(plan, -30);
         try (RealCluster cluster = plan.start()) {
             cluster.put("n1", "changed?w=3", "old");
-            FolderCommands.backUp(cluster);
+            cluster.ids().forEach(cluster::kill);
+            // Without its record, a copy looks like the original, as a clone of a machine does.
+            ManualCommands.type(cluster.folder(), "cp -r data backup && rm backup/*/kv/origin");
+            cluster.startAll();
             cluster.put("n1", "changed?w=3", "new");
             cluster.put("n1", "cart/ann?w=3", "milk");
             cluster.put("n2", "cart/ann?w=3", "tea");

@@ -19,6 +19,7 @@ public final class PlanQueries {
                     FaultKind.WIPE,
                     FaultKind.OLD_BACKUP,
                     FaultKind.MANUAL_BACKUP,
+                    FaultKind.PLAIN_COPY,
                     FaultKind.BACKUP_COPIED_OVER,
                     FaultKind.FORKED_FOLDER,
                     FaultKind.FOLDER_DELETED);

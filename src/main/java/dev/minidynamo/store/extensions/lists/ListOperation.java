@@ -122,7 +122,8 @@ final class ListOperation {
 
     private void ask(List<Reply.Page> earlierPages) {
         List<NodeId> up = new ArrayList<>(ring.nodes());
-        up.removeIf(node -> !failureDetector.isUp(node));
+        boolean servesClients = clusterStart.refusal() == null;
+        up.removeIf(node -> !servesClients || !failureDetector.isUp(node));
         up.removeAll(unheard.toList());
         ListRound asking = new ListRound(ring, options, failureDetector::isFull, up, earlierPages);
         round = asking;

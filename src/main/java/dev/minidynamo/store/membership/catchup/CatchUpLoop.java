@@ -302,7 +302,7 @@ final class CatchUpLoop {
                 markAllLost(); // A member may have used the old machine during the comparison.
             }
             if (changes == partitions.changes()) {
-                founding.saveId(); // The same worker writes the clock file afterwards.
+                founding.saveIdentity(); // The same worker writes the clock file afterwards.
                 node.comparedAll(() -> switchTo(Activity.IDLE));
             } else {
                 switchTo(Activity.IDLE);

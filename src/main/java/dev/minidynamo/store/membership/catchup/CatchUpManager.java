@@ -65,7 +65,10 @@ public class CatchUpManager {
     /** The number of missed cells that earlier owners have handed over to this node. */
     private long cellsReceived;
 
-    /** Creates the manager; {@code hints} supplies the hints of this node, by target. */
+    /**
+     * @param hints supplies the hints of this node, by target
+     * @param named the members that {@code --join} names
+     */
     public CatchUpManager(
             NodeContext nodeContext,
             WalStore store,
@@ -73,7 +76,8 @@ public class CatchUpManager {
             MerkleTree tree,
             Supplier<List<? extends DroppableCells>> hints,
             NodeEnvironment environment,
-            AntiEntropyOptions options) {
+            AntiEntropyOptions options,
+            List<NodeId> named) {
         this.self = nodeContext.self();
         this.ring = nodeContext.ring();
         this.store = store;
@@ -89,14 +93,19 @@ public class CatchUpManager {
         node =
                 new NodeStateTracker(
                         store, folderAge, failureDetector, clock, options.graceMillis());
-        identity =
-                new ClusterIdentity(nodeContext, store.files().clusterId(), environment.random());
+        identity = new ClusterIdentity(nodeContext, store.files(), environment.random(), named);
         founding = new FoundingCheck(nodeContext, store, horizon, node, identity);
         identity.saveWhen(founding::isBoundToCluster);
         dropper = new OutdatedCellDropper(nodeContext, store, horizon, hints);
         history =
                 new FolderHistoryCheck(
-                        nodeContext, horizon, node, dropper, requests, environment.fatal());
+                        nodeContext,
+                        horizon,
+                        node,
+                        identity,
+                        dropper,
+                        requests,
+                        environment.fatal());
         earlierRings = new UnfinishedRingChanges(nodeContext, environment.disk());
         partitions = new PartitionStateTracker(self, store, tree, earlierRings);
         SyncSourceSelector sources = new SyncSourceSelector(nodeContext, node);
@@ -321,6 +330,7 @@ public class CatchUpManager {
                 && partitions.areLossesSaved()
                 && store.files().completePartitions().isSaved()
                 && !identity.isProvisional()
+                && !identity.isNew()
                 && store.files().clusterId().isSaved();
     }
 

@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * Finds out from the peers whether this node has started from a backup or a snapshot of its folder.
+ * Finds out from the peers whether this node has started from a snapshot of its disk.
  *
  * <p>A snapshot of a disk looks like the folder after a crash. But the peers remember how much data
  * the node had, because each of its messages said so, and they return that figure with their
- * heartbeats. A backup is recognised by its missing {@code node.json}, and counts as old as soon as
- * any peer answers.
+ * heartbeats. A backup or a copy of the folder needs no such check, because its files show what it
+ * is.
  *
  * <p>The figure adds 12 bytes to each message. A starting node waits until every peer has answered
  * or refuses connections. It waits for at most ten seconds, or three if most peers have answered.
@@ -43,7 +43,6 @@ final class FolderAgeCheck {
     private final FailureDetector failureDetector;
     private final Clock clock;
 
-    private final boolean isBackup;
     private final RecordCountWatermark watermarkAtStart;
     private final long startedMillis;
 
@@ -55,7 +54,6 @@ final class FolderAgeCheck {
         this.ring = nodeContext.ring();
         this.failureDetector = nodeContext.failureDetector();
         this.clock = nodeContext.clock();
-        this.isBackup = store.restored();
         this.watermarkAtStart = store.watermark();
         this.startedMillis = clock.monotonicMillis();
     }
@@ -67,18 +65,13 @@ final class FolderAgeCheck {
         if (firstAnswerMillis == null && !answered.isEmpty()) {
             firstAnswerMillis = now;
         }
-        if ((isBackup && !answered.isEmpty()) || hasPeerSeenMore()) {
+        if (hasPeerSeenMore()) {
             return NodeState.Event.FOLDER_IS_OLD;
         }
         if (haveEnoughAnswered(answered.size(), now)) {
             return NodeState.Event.FOLDER_IS_CURRENT;
         }
         return now - startedMillis >= ASKING_MILLIS ? NodeState.Event.PEERS_ARE_SILENT : null;
-    }
-
-    /** Whether the folder is a backup that will count as old once a peer answers. */
-    boolean isBackupWithPeers() {
-        return isBackup && !ring.peersOf(self).isEmpty();
     }
 
     /** Whether a peer has seen this node with more data than it had at its start. */

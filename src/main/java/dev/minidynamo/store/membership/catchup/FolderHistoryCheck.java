@@ -3,6 +3,7 @@ package dev.minidynamo.store.membership.catchup;
 import dev.minidynamo.store.antientropy.merkle.BackgroundRequests;
 import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.membership.heartbeat.FailureDetector;
+import dev.minidynamo.store.membership.identity.ClusterIdentity;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.protocol.Reply;
@@ -18,7 +19,7 @@ import java.util.function.Predicate;
 
 /**
  * Keeps a member whose data folder has another history from making the other members drop their
- * data (P1). Such a folder comes from a copy of the cluster that ran by itself, and removed
+ * data (P1). Such a folder comes from a clone of the cluster that ran by itself, and removed
  * tombstones on its own.
  *
  * <p>Every member records its consent before tombstones are removed. If a member reports a removal
@@ -44,6 +45,7 @@ public final class FolderHistoryCheck {
     private final Ring ring;
     private final PurgeHorizon horizon;
     private final NodeStateTracker node;
+    private final ClusterIdentity identity;
     private final OutdatedCellDropper dropper;
     private final BackgroundRequests requests;
     private final FailureDetector failureDetector;
@@ -66,6 +68,7 @@ public final class FolderHistoryCheck {
             NodeContext nodeContext,
             PurgeHorizon horizon,
             NodeStateTracker node,
+            ClusterIdentity identity,
             OutdatedCellDropper dropper,
             BackgroundRequests requests,
             Consumer<String> fatal) {
@@ -73,6 +76,7 @@ public final class FolderHistoryCheck {
         this.ring = nodeContext.ring();
         this.horizon = horizon;
         this.node = node;
+        this.identity = identity;
         this.dropper = dropper;
         this.requests = requests;
         this.failureDetector = nodeContext.failureDetector();
@@ -109,7 +113,7 @@ public final class FolderHistoryCheck {
         return new RemovalEvidence(
                 members,
                 members(member -> horizon.hasConsented(member, removal)).size(),
-                node.hasGoneBack(),
+                node.hasGoneBack() || identity.isBackupOfItsCluster(),
                 joining || !ring.contains(self),
                 node.isFilling(),
                 node.isCaughtUp() && members == ring.members().config().n(),
@@ -147,7 +151,8 @@ public final class FolderHistoryCheck {
     private void onReplies(Map<NodeId, Reply> replies) {
         long now = clock.monotonicMillis();
         replies.forEach((member, reply) -> {
-            if (reply.isRefusal(Reply.Reason.NOT_SYNCHRONISED)) {
+            if (reply.isRefusal(Reply.Reason.NOT_SYNCHRONISED)
+                    && !reply.equals(ClusterIdentity.UNDECIDED)) {
                 refusedSinceMillis.putIfAbsent(member, now);
             } else if (!(reply instanceof Reply.Failed)) {
                 refusedSinceMillis.remove(member);
@@ -184,12 +189,12 @@ public final class FolderHistoryCheck {
     private static String advice(List<NodeId> doubted, List<NodeId> doubting) {
         return ", because the folders have different histories. If the folder of "
                 + names(doubted)
-                + " comes from a copy of the cluster that ran by itself, or was filled from one,"
+                + " comes from a clone of the cluster that ran by itself, or was filled from one,"
                 + " move it away. If instead "
                 + names(doubting)
-                + " started from an old backup, make a copy of the folder there, and then delete"
-                + " its node.json and kv/horizon. Stop a node before you change its folder. The"
-                + " command export --data-dir reads a folder that no node uses. See"
+                + " started from an old snapshot, replace the folder there by a copy of it, made"
+                + " with cp -r. Stop a node before you change its folder. The command export"
+                + " --data-dir reads a folder that no node uses. See"
                 + " docs/emergencies.md.";
     }
 

@@ -60,7 +60,8 @@ final class FoundingCheck implements ClusterStart {
 
     /** Whether this node must not begin to catch up yet. */
     boolean isWaiting() {
-        return knowsNoCluster() && (identity.id() == null || !silentMembers().isEmpty());
+        return identity.isWaiting()
+                || (knowsNoCluster() && (identity.id() == null || !silentMembers().isEmpty()));
     }
 
     /** Lets the node get its id, and saves the id once the folder belongs to that cluster. */
@@ -69,8 +70,10 @@ final class FoundingCheck implements ClusterStart {
         underWay = underWay && !haveAllCaughtUp();
     }
 
-    void saveId() {
+    /** Records that the folder is now a full member of its cluster. */
+    void saveIdentity() {
         identity.save();
+        store.files().clusterId().markChecked();
     }
 
     /**
@@ -104,20 +107,23 @@ final class FoundingCheck implements ClusterStart {
     }
 
     @Override
+    public @Nullable Obstacle refusal() {
+        return identity.obstacle();
+    }
+
+    @Override
     public @Nullable Obstacle obstacle() {
         if (!isWaiting()) {
             return null;
+        }
+        if (identity.isWaiting()) {
+            return identity.obstacle();
         }
         List<NodeId> missing =
                 ring.peersOf(self).stream()
                         .filter(peer ->
                                 !failureDetector.isUp(peer) || silentMembers().contains(peer))
                         .toList();
-        if (!identity.problem().isEmpty()) {
-            return new Obstacle(
-                    "the data folders of the members belong to different clusters",
-                    "start each node with its own folder");
-        }
         List<NodeId> refusing =
                 missing.stream()
                         .filter(peer -> failureDetector.liveness(peer) == Liveness.UP)
@@ -135,11 +141,13 @@ final class FoundingCheck implements ClusterStart {
             case 1 ->
                     new Obstacle(
                             missing.getFirst() + " has not answered yet, and may hold data",
-                            "start it, with an empty folder if its data is lost");
+                            "start it if it is stopped, or else check the network; give it an empty"
+                                    + " folder only if its data is lost");
             default ->
                     new Obstacle(
                             NodeId.list(missing) + " have not answered yet, and may hold data",
-                            "start them, with empty folders if their data is lost");
+                            "start those that are stopped, and check the network to the others;"
+                                    + " give a node an empty folder only if its data is lost");
         };
     }
 }

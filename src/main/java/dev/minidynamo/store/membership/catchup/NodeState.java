@@ -7,7 +7,7 @@ import dev.minidynamo.store.replica.ReadEligibility;
  * diagram, and {@link NodeStateTracker} holds the current state.
  */
 enum NodeState {
-    /** The folder looks current, but may be a backup or a snapshot. The node asks its peers. */
+    /** The folder looks current, but may be a snapshot. The node asks its peers. */
     UNCHECKED(ReadEligibility.UNCHECKED),
     /** The node still asks its peers, because too few have answered. It may answer sloppy reads. */
     CUT_OFF(ReadEligibility.CUT_OFF),
@@ -16,7 +16,7 @@ enum NodeState {
     /** The log is damaged, and the node cannot tell which keys are affected. It catches up. */
     DAMAGED(ReadEligibility.DAMAGED),
     /**
-     * The folder is outdated, after a long absence or a restore. It may lack writes and hold
+     * The folder is outdated, after a long absence, or is a copy. It may lack writes and hold
      * deleted values, so the node catches up.
      */
     AWAY(ReadEligibility.AWAY),
@@ -25,10 +25,7 @@ enum NodeState {
 
     /** What can change the state of a running node. */
     enum Event {
-        /**
-         * A peer has seen this node with more data. A folder that is known to be a backup gets this
-         * event as soon as any peer answers.
-         */
+        /** A peer has seen this node with more data. */
         FOLDER_IS_OLD,
         /** Enough peers have answered, and none has seen this node with more data. */
         FOLDER_IS_CURRENT,
@@ -51,7 +48,7 @@ enum NodeState {
      *
      * @param blank whether the folder was created without data
      * @param synchronised whether the node had caught up when it last wrote its clock file; false
-     *     if that file is missing
+     *     if that file is missing, or if the folder is a copy
      * @param damaged whether the log has damage that may affect any key
      * @param awayTooLong whether the node was down for longer than the grace period
      */

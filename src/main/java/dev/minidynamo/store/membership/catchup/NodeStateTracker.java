@@ -45,7 +45,7 @@ final class NodeStateTracker {
         this.folderAtStart =
                 new NodeState.Folder(
                         clockFile.blank(),
-                        clockFile.synchronised(),
+                        clockFile.synchronised() && !isUncheckedCopy(),
                         store.damage().leaves().cardinality() == MerkleTree.LEAVES,
                         awayMillis > graceMillis);
         this.state = NodeState.atStart(folderAtStart);
@@ -55,6 +55,11 @@ final class NodeStateTracker {
 
     NodeState state() {
         return state;
+    }
+
+    /** Whether the folder is a copy or a backup, and the node has not caught up since. */
+    boolean isUncheckedCopy() {
+        return store.files().clusterId().isUncheckedCopy();
     }
 
     boolean isCaughtUp() {
@@ -79,14 +84,10 @@ final class NodeStateTracker {
 
     /**
      * Records on disk that this node has to catch up, if that is known at its start, and then runs
-     * {@code durable}. A node that starts from a backup records this even before it has met a peer.
-     * A backup is recognised by its missing {@code node.json}, and this start creates that file, so
-     * the next start could no longer tell.
+     * {@code durable}.
      */
     void start(Runnable durable) {
-        if (state == NodeState.AWAY
-                || state == NodeState.DAMAGED
-                || folderAge.isBackupWithPeers()) {
+        if (state == NodeState.AWAY || state == NodeState.DAMAGED) {
             clockFile.setSynchronised(false, durable);
         } else {
             durable.run();

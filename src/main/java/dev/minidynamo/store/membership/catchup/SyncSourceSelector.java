@@ -110,18 +110,21 @@ final class SyncSourceSelector {
      * Whether this node may finish catching up although some of the other owners are down or may
      * not answer reads.
      *
-     * <p>If this node has no data, it skips no owner, because a silent one may hold the data.
+     * <p>If this node has no data, or its folder is a copy, it skips no owner. It may have lost a
+     * write that it had acknowledged, and a silent owner may be the only one that has this write.
      *
-     * <p>If this node has outdated data, at least W owners, including this node, must be up. Each
-     * of the other owners that are up must have been up for a while, must have been compared, and
-     * must have had to catch up too. This happens, for example, if all owners were down for a long
-     * time.
+     * <p>If this node has other outdated data, at least W owners, including this node, must be up.
+     * Each of the other owners that are up must have been up for a while, must have been compared,
+     * and must have had to catch up too. This happens, for example, if all owners were down for a
+     * long time.
      *
      * @param compared whether this node has been, or will be, compared with an owner
      */
     boolean maySkipOwners(List<NodeId> others, Predicate<NodeId> compared) {
         List<NodeId> up = others.stream().filter(this::isUp).toList();
-        return node.state() == NodeState.AWAY && areOwnersBehindToo(up, compared);
+        return node.state() == NodeState.AWAY
+                && !node.isUncheckedCopy()
+                && areOwnersBehindToo(up, compared);
     }
 
     private boolean areOwnersBehindToo(List<NodeId> up, Predicate<NodeId> compared) {

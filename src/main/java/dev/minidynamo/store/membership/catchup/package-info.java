@@ -28,8 +28,8 @@
  *
  * <pre>{@code
  * folder looks current     down beyond the grace     empty folder     log damaged,
- *         |                period, or had not             |           keys not known
- *         v                caught up                      |               |
+ *         |                period, a copy, or             |           keys not known
+ *         v                had not caught up              |               |
  *     UNCHECKED                        |                  |               |
  *         | PEERS_ARE_SILENT           |                  |               |
  *         v                            v                  v               v
@@ -101,14 +101,18 @@
  * <p><b>A new machine.</b> The node goes on as after a lost disk. But it compares nothing while a
  * member that is up looks for it at another address, where the old machine may still run.
  *
- * <p><b>A restored backup.</b> The node is {@code AWAY} at once if the backup is older than the
- * grace period. Otherwise it is {@code UNCHECKED}, and becomes {@code AWAY} when the first peer
- * answers. If tombstones were removed that the backup knows nothing of, the node first sets its
- * older values aside, because they may have been deleted. Then it goes on as after a lost disk, but
- * fetches only what differs. It does not wait for an owner that is down if the remaining owner has
- * been up for ten seconds and has to catch up too, as after a long outage of the whole cluster. An
- * {@code UNCHECKED} node that reaches no peer is {@code CUT_OFF} after three seconds. A snapshot of
- * a whole disk is treated in the same way if a peer has seen the node with more data.
+ * <p><b>A restored backup, or a copy of the folder.</b> The node is {@code AWAY} at once, and
+ * compares nothing until it has its cluster's id again; see {@code ClusterIdentity}. If tombstones
+ * were removed that the backup knows nothing of, the node first sets its older values aside,
+ * because they may have been deleted. Then it goes on as after a lost disk, but fetches only what
+ * differs.
+ *
+ * <p><b>A snapshot of the whole disk.</b> The node is {@code UNCHECKED}, and becomes {@code AWAY}
+ * if a peer has seen it with more data. An {@code UNCHECKED} node that reaches no peer is {@code
+ * CUT_OFF} after three seconds.
+ *
+ * <p><b>A long outage.</b> The node is {@code AWAY}. It does not wait for an owner that is down if
+ * the remaining owner has been up for ten seconds and has to catch up too.
  *
  * <p><b>A join.</b> The new node starts {@code BLANK}, but owns nothing yet, and so is {@code
  * CAUGHT_UP} at once. When the members add it to the ring, the partitions that it gains are {@code

@@ -1,46 +1,56 @@
 package dev.minidynamo.store.membership.identity;
 
+import dev.minidynamo.store.context.ClusterStart.Obstacle;
 import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.membership.heartbeat.FailureDetector;
+import dev.minidynamo.store.membership.identity.IdentityRule.Decision;
+import dev.minidynamo.store.membership.identity.IdentityRule.Step;
+import dev.minidynamo.store.membership.identity.IdentityRule.Take;
+import dev.minidynamo.store.model.ClusterClaim;
+import dev.minidynamo.store.model.ClusterClaim.Status;
+import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.ClusterId;
+import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.protocol.BatchHeader;
+import dev.minidynamo.store.protocol.RecordCountWatermark;
 import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.RequestBatch;
+import dev.minidynamo.store.protocol.RequestHandler;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.state.ClusterIdFile;
+import dev.minidynamo.store.storage.state.StateFiles;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /**
  * Knows to which cluster this node belongs, and which peers belong to another one. Any two clusters
  * with the default {@code nodes.json} have the same name and members, so only the id tells them
- * apart.
+ * apart. Each message carries the {@link ClusterClaim} of its sender, and {@link PeerAccess} says
+ * what follows from it.
  *
- * <p>Each message carries the id of its sender. A node gets its id in one of three ways:
- *
- * <ul>
- *   <li>Its data folder has the id. The id then never changes.
- *   <li>It is the member with the lowest name, and every other member has answered that it has no
- *       id. It then draws a random id, and saves it.
- *   <li>It adopts the id of the peers that answer, provided that these agree. An adopted id follows
- *       the peers until the node is bound to their cluster. Example: n2 is empty, and n3 runs in
- *       the folder of another cluster for a moment. n2 follows n3, and then follows the real n3.
- * </ul>
+ * <p>A folder that has an id keeps it, unless the folder is a copy. All other nodes get their id by
+ * the {@link IdentityRule}. An empty node saves the id only once it is bound to that cluster, and
+ * follows the rule until then. Example: n1 draws an id, loses its disk, and draws another one. If a
+ * late message brings the first id to n2, then n2 still ends up with the second.
  */
 public final class ClusterIdentity {
 
     /** How long a peer's message counts. After this time, a silent peer is down. */
     private static final long REPORT_MILLIS = 2_500;
 
-    /** The reply while a node without an id cannot adopt that of its peer. */
+    /** The reply while this node or its peer waits for an id. */
     public static final Reply UNDECIDED =
             new Reply.Refused(
                     Reply.Reason.NOT_SYNCHRONISED,
@@ -52,8 +62,13 @@ public final class ClusterIdentity {
             " Stop each node that runs in the wrong folder, and start it in the right one. Do not"
                     + " delete a folder; see docs/emergencies.md.";
 
-    /** What the last message of a peer has said about its id. */
-    private record Report(@Nullable ClusterId id, long millis) {}
+    private static final Obstacle MIXED_FOLDERS =
+            new Obstacle(
+                    "the data folders of the members belong to different clusters",
+                    "start each node with its own folder");
+
+    /** What the last message of a peer has said. */
+    private record Report(@Nullable ClusterClaim claim, long ringFingerprint, long millis) {}
 
     private final NodeId self;
     private final Ring ring;
@@ -61,37 +76,82 @@ public final class ClusterIdentity {
     private final Clock clock;
     private final ClusterIdFile file;
     private final RandomGenerator random;
+    private final List<NodeId> named;
+    private final boolean hasData;
+    private final long startedMillis;
     private final Map<NodeId, Report> reports = new TreeMap<>();
 
-    /** The id of the peers, while this node has saved none. */
-    private @Nullable ClusterId adopted;
+    /** The rings that peers have shown while this node had no id. It has not adopted them. */
+    private final Map<NodeId, Membership> shownRings = new TreeMap<>();
 
+    /** The members that have caught up with a new id, and so have saved it. */
+    private final Set<NodeId> informed = new TreeSet<>();
+
+    /** What this node tells its peers. It differs from the file while an id is not saved yet. */
+    private @Nullable ClusterClaim claim;
+
+    /** The last result of the rule; it has no meaning once this node has an id. */
+    private Decision decision = Step.AWAIT_NEW_CLUSTER;
+
+    private boolean outnumbered;
     private Runnable adoptionListener = () -> {};
     private BooleanSupplier isBound = () -> false;
 
-    public ClusterIdentity(NodeContext nodeContext, ClusterIdFile file, RandomGenerator random) {
+    /**
+     * @param named the members that {@code --join} names
+     */
+    public ClusterIdentity(
+            NodeContext nodeContext, StateFiles files, RandomGenerator random, List<NodeId> named) {
         this.self = nodeContext.self();
         this.ring = nodeContext.ring();
         this.failureDetector = nodeContext.failureDetector();
         this.clock = nodeContext.clock();
-        this.file = file;
+        this.file = files.clusterId();
         this.random = random;
+        this.named = named;
+        this.hasData = !files.clock().blank();
+        this.startedMillis = clock.monotonicMillis();
+        this.claim = file.claim();
     }
 
-    /** Returns the id of this node's cluster, or null if the node knows none. */
+    public @Nullable ClusterClaim claim() {
+        return claim;
+    }
+
+    /** Returns the id of this node's cluster, or null if the node has none or only a family. */
     public @Nullable ClusterId id() {
-        return file.id() == null ? adopted : file.id();
+        return claim == null || claim.isCopied() ? null : claim.id();
+    }
+
+    /** Whether the id was just drawn, and this node has yet to hear that all members have it. */
+    public boolean isNew() {
+        return claim != null && claim.status() == Status.NEW;
     }
 
     /** Whether this node follows its peers' id without having saved it. */
     public boolean isProvisional() {
-        return file.id() == null && adopted != null;
+        return claim != null && file.claim() == null;
+    }
+
+    /**
+     * Whether this node knows that a cluster exists, and does not have its id yet. It then serves
+     * no clients, and exchanges only heartbeats and rings.
+     */
+    public boolean isWaiting() {
+        return claim == null
+                ? decision != Step.AWAIT_NEW_CLUSTER && decision != Step.DRAW
+                : claim.isCopied();
+    }
+
+    /** Whether this node's folder is a copy, and has met a cluster that has gone on without it. */
+    public boolean isBackupOfItsCluster() {
+        return file.isUncheckedCopy() && claim != null && claim.status() == Status.HELD;
     }
 
     /** Makes an adopted id final. */
     public void save() {
-        if (file.id() == null && adopted != null) {
-            file.save(adopted);
+        if (claim != null && isProvisional()) {
+            file.save(claim, () -> {});
         }
     }
 
@@ -107,57 +167,72 @@ public final class ClusterIdentity {
     }
 
     public void observeReply(BatchHeader peer) {
-        reports.put(peer.sender(), new Report(peer.clusterId(), clock.monotonicMillis()));
-        if (file.id() == null) {
+        Report report = new Report(peer.claim(), peer.ringFingerprint(), clock.monotonicMillis());
+        Report before = reports.put(peer.sender(), report);
+        recordIfInformed(peer);
+        if (isSeeking() || before == null || !Objects.equals(before.claim, report.claim)) {
             update();
         }
     }
 
     /**
-     * Records the id in a request. A node that has saved its id judges a member only by its
+     * Records the claim in a request. A node that has saved its id judges a member only by its
      * replies, because any process can send requests under the name of a member.
      */
-    public void observeRequest(BatchHeader peer) {
-        if (file.id() == null || !ring.contains(peer.sender())) {
-            observeReply(peer);
+    public void observeRequests(RequestBatch batch) {
+        NodeId sender = batch.header().sender();
+        if (isSeeking()) {
+            for (RequestBatch.Item item : batch.items()) {
+                if (item.request() instanceof Request.ShareRing(Membership theirs)) {
+                    shownRings.put(sender, theirs);
+                }
+            }
+        }
+        if (isSeeking() || !ring.contains(sender)) {
+            observeReply(batch.header());
+        } else {
+            recordIfInformed(batch.header());
         }
     }
 
-    /** Forgets the peers that have become silent, and draws or adopts an id if that is due. */
+    /** Whether the rule decides about the id, because the folder has no whole id. */
+    private boolean isSeeking() {
+        ClusterClaim saved = file.claim();
+        return saved == null || saved.isCopied();
+    }
+
+    private void recordIfInformed(BatchHeader peer) {
+        ClusterClaim theirs = peer.claim();
+        if (claim != null
+                && claim.status() == Status.NEW
+                && theirs != null
+                && theirs.id().equals(claim.id())
+                && ring.contains(peer.sender())
+                && !peer.watermark().equals(RecordCountWatermark.NONE)
+                && informed.add(peer.sender())) {
+            update();
+        }
+    }
+
+    /** Forgets the peers that have become silent, and draws or takes an id if that is due. */
     public void update() {
         long now = clock.monotonicMillis();
         reports.values().removeIf(report -> now - report.millis > REPORT_MILLIS);
+        shownRings.keySet().retainAll(reports.keySet());
         if (isProvisional() && isBound.getAsBoolean()) {
             save();
         }
-        if (file.id() != null || ring.peersOf(self).stream().anyMatch(this::isFirstReplyDue)) {
-            return;
+        if (isSeeking()) {
+            decision = rule().decide();
+            if (ring.peersOf(self).stream().noneMatch(this::isFirstReplyDue)) {
+                carryOutDecision();
+            }
+        } else if (claim != null && isNew() && informed.containsAll(ring.peersOf(self))) {
+            claim = claim.with(Status.HELD);
+            file.save(claim, () -> {});
         }
-        List<ClusterId> ids = reportedIds();
-        if (!ids.isEmpty()) {
-            adopt(ids.size() == 1 ? ids.getFirst() : null);
-        } else if (adopted == null
-                && self.equals(founder())
-                && ring.peersOf(self).stream().allMatch(this::awaitsId)) {
-            file.save(new ClusterId(random.nextLong()));
-        }
-    }
-
-    /**
-     * Only another id replaces an adopted one. So a founder that has lost its disk gets its id back
-     * from the peers, instead of drawing a second one.
-     */
-    private void adopt(@Nullable ClusterId id) {
-        boolean hadNone = adopted == null;
-        adopted = id;
-        if (hadNone && id != null) {
-            adoptionListener.run();
-        }
-    }
-
-    /** Returns the member that draws the id of a cluster that has none. */
-    public NodeId founder() {
-        return ring.nodes().stream().min(NodeId::compareTo).orElseThrow();
+        int foreign = foreignPeers().size();
+        outnumbered = foreign > 0 && foreign > 1 + alliedPeers();
     }
 
     /** The quickest peer must not decide alone, because it may be the one in the wrong folder. */
@@ -165,31 +240,125 @@ public final class ClusterIdentity {
         return !reports.containsKey(peer) && failureDetector.peer(peer).isUntried();
     }
 
-    private boolean awaitsId(NodeId peer) {
-        return reports.containsKey(peer) && failureDetector.peer(peer).hasAnsweredHeartbeat();
+    private IdentityRule rule() {
+        ClusterClaim saved = file.claim();
+        // The flag often stays on a command line for good, so it does not vouch for unknown data.
+        boolean isUnknownData = saved == null && hasData;
+        return new IdentityRule(
+                self,
+                ring.nodes(),
+                saved == null ? null : saved.id(),
+                isUnknownData ? List.of() : named,
+                reports.entrySet().stream()
+                        .map(report -> asPeer(report.getKey(), report.getValue()))
+                        .toList());
     }
 
-    private List<ClusterId> reportedIds() {
-        return reports.values().stream()
-                .map(Report::id)
-                .filter(Objects::nonNull)
-                .distinct()
-                .toList();
+    private IdentityRule.Peer asPeer(NodeId node, Report report) {
+        boolean sameRing = report.ringFingerprint == ring.fingerprint();
+        Membership shown = shownRings.get(node);
+        return new IdentityRule.Peer(
+                node,
+                report.claim,
+                sameRing ? ring.nodes() : shown == null ? List.of() : shown.config().ids(),
+                sameRing && failureDetector.peer(node).hasAnsweredHeartbeat());
+    }
+
+    /**
+     * Only another id, or a dispute, replaces an adopted id. So a founder that has lost its disk
+     * gets its id back from the peers, instead of drawing a second one.
+     */
+    private void carryOutDecision() {
+        if (decision instanceof Take(ClusterClaim taken)) {
+            if (id() == null || (!taken.isCopied() && !taken.id().equals(id()))) {
+                take(taken);
+            }
+        } else if (decision == Step.AWAIT_AGREEMENT && isProvisional()) {
+            claim = null;
+        } else if (decision == Step.DRAW && id() == null) {
+            draw();
+        }
+    }
+
+    private void take(ClusterClaim taken) {
+        claim = taken;
+        informed.clear();
+        if (taken.isCopied() || file.claim() != null || isBound.getAsBoolean()) {
+            file.save(taken, () -> {});
+        }
+        adoptionListener.run();
+    }
+
+    /** The peers learn the id only once it is on disk, so that a restart draws no second one. */
+    private void draw() {
+        // A backup may be from a time when the ring was smaller. The members that have joined
+        // since then get the time to send their heartbeats.
+        if (claim != null && clock.monotonicMillis() - startedMillis < REPORT_MILLIS) {
+            return;
+        }
+        long bits = random.nextLong();
+        ClusterId id = claim == null ? new ClusterId(bits) : claim.id().withBranch((int) bits);
+        ClusterClaim drawn = new ClusterClaim(id, Status.NEW);
+        file.save(
+                drawn,
+                () -> {
+                    claim = drawn;
+                    adoptionListener.run();
+                });
+    }
+
+    /**
+     * Returns the nodes that only the rings of the holders list, while this node has heard too few
+     * holders. They may be looking for this node at the address of a machine that it has replaced.
+     */
+    public List<Member> unknownMembers() {
+        if (!isWaiting() || decision != Step.AWAIT_HOLDERS) {
+            return List.of();
+        }
+        Map<NodeId, Member> unknown = new TreeMap<>();
+        for (NodeId holder : rule().holdersInRing()) {
+            Membership shown = shownRings.get(holder);
+            if (shown != null) {
+                shown.config().nodes().forEach(member -> unknown.put(member.id(), member));
+            }
+        }
+        unknown.keySet().removeAll(ring.nodes());
+        unknown.remove(self);
+        return List.copyOf(unknown.values());
+    }
+
+    /** Returns the member that draws the id of a cluster that has none. */
+    public NodeId founder() {
+        return IdentityRule.founder(ring.nodes());
     }
 
     // ---- with whom this node exchanges data
 
+    public PeerAccess accessOf(@Nullable ClusterClaim theirs) {
+        return PeerAccess.of(claim, isWaiting(), theirs);
+    }
+
     /**
-     * Returns the reply for the requests of a peer with this id, or null if they may be carried
-     * out. A peer without an id is accepted, because it is new.
+     * Returns a handler that carries out only the requests that a peer with this claim may send.
      */
-    public @Nullable Reply refusalOf(@Nullable ClusterId theirs) {
-        if (theirs == null || theirs.equals(id())) {
-            return null;
+    public RequestHandler restrict(RequestHandler handler, @Nullable ClusterClaim theirs) {
+        PeerAccess access = accessOf(theirs);
+        if (access == PeerAccess.ALL) {
+            return handler;
         }
-        return id() == null
-                ? UNDECIDED
-                : new Reply.Refused(Reply.Reason.NOT_SYNCHRONISED, OTHER_CLUSTER);
+        Reply refusal =
+                ClusterClaim.differ(claim, theirs)
+                        ? new Reply.Refused(Reply.Reason.NOT_SYNCHRONISED, OTHER_CLUSTER)
+                        : UNDECIDED;
+        return (from, request, onReply) -> {
+            if (access == PeerAccess.NONE || !request.isGossip()) {
+                onReply.accept(refusal);
+            } else if (access == PeerAccess.LOOK && request instanceof Request.ShareRing) {
+                handler.handle(from, new Request.ShareRing(ring.members()), onReply);
+            } else {
+                handler.handle(from, request, onReply);
+            }
+        };
     }
 
     /**
@@ -197,57 +366,136 @@ public final class ClusterIdentity {
      * peer of another cluster thus counts as down.
      */
     public Reply admit(NodeId peer, Reply reply) {
-        ClusterId theirs = idOf(peer);
-        if (theirs == null || theirs.equals(id()) || reply instanceof Reply.Failed) {
+        if (reply instanceof Reply.SharedRing shared && isSeeking()) {
+            shownRings.put(peer, shared.members());
+            update();
+        }
+        Report report = reports.get(peer);
+        if (report == null || reply instanceof Reply.Failed) {
             return reply;
         }
-        return id() == null
-                ? UNDECIDED
-                : new Reply.Failed(Reply.Failure.UNREACHABLE, OTHER_CLUSTER);
-    }
-
-    /**
-     * Whether this node has to hold back its requests to a peer. While it has no id, the nodes of
-     * every cluster would accept them.
-     */
-    public boolean mustNotSendTo(NodeId peer) {
-        return id() == null && idOf(peer) != null;
-    }
-
-    private @Nullable ClusterId idOf(NodeId peer) {
-        Report report = reports.get(peer);
-        return report == null ? null : report.id;
+        if (ClusterClaim.differ(claim, report.claim)) {
+            return new Reply.Failed(Reply.Failure.UNREACHABLE, OTHER_CLUSTER);
+        }
+        return reply instanceof Reply.Refused || accessOf(report.claim).isMutual()
+                ? reply
+                : UNDECIDED;
     }
 
     // ---- for the operator
 
     /** Whether more of the answering nodes belong to other clusters than to that of this node. */
     public boolean isOutnumbered() {
-        ClusterId own = id();
-        long foreign =
-                reports.keySet().stream().filter(peer -> ClusterId.differ(own, idOf(peer))).count();
-        return own != null && foreign > 1 + peersOf(own).size();
+        return outnumbered;
+    }
+
+    private List<NodeId> foreignPeers() {
+        return peersThatDifferFrom(claim);
+    }
+
+    private List<NodeId> peersThatDifferFrom(@Nullable ClusterClaim one) {
+        return reports.entrySet().stream()
+                .filter(report -> ClusterClaim.differ(one, report.getValue().claim))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private long alliedPeers() {
+        return reports.values().stream()
+                .filter(report -> report.claim != null && !ClusterClaim.differ(claim, report.claim))
+                .count();
+    }
+
+    /** Returns why this node serves no clients, or null if its id is no reason. */
+    public @Nullable Obstacle obstacle() {
+        if (outnumbered) {
+            return MIXED_FOLDERS;
+        }
+        if (!isWaiting()) {
+            return null;
+        }
+        if (decision == Step.AWAIT_AGREEMENT) {
+            return MIXED_FOLDERS;
+        }
+        IdentityRule rule = rule();
+        List<NodeId> holders = rule.holdersInRing();
+        return holders.isEmpty()
+                ? amongCopies(rule.silentMembers())
+                : besideFewHolders(holders, rule.silentMembers());
+    }
+
+    private Obstacle amongCopies(List<NodeId> silent) {
+        String why =
+                claim == null
+                        ? "the data folders of other members are copies"
+                        : "the data folder of " + self + " is a copy";
+        return silent.isEmpty()
+                ? new Obstacle(
+                        why + ", and " + founder() + " has not heard from every member yet",
+                        "check that it can reach all of them")
+                : new Obstacle(
+                        why
+                                + ", and "
+                                + NodeId.list(silent)
+                                + hasOrHave(silent)
+                                + " not answered yet",
+                        "a cluster that was moved or restored needs all its members once, so start"
+                            + " those that are stopped, and check the network to the others; give a"
+                            + " node an empty folder only if its data is lost");
+    }
+
+    private Obstacle besideFewHolders(List<NodeId> holders, List<NodeId> silent) {
+        String names = NodeId.list(holders);
+        String why =
+                names
+                        + hasOrHave(holders)
+                        + " the data of an existing cluster, but fewer than half of its members"
+                        + " have answered with their data, and the folder of "
+                        + self;
+        String start =
+                "start "
+                        + (silent.isEmpty()
+                                ? "the other members in their own folders"
+                                : NodeId.list(silent));
+        String join =
+                start
+                        + " or, if that data is lost or was moved, restart "
+                        + self
+                        + " with --join="
+                        + ring.members().config().member(holders.getFirst()).address();
+        if (claim != null) {
+            return new Obstacle(
+                    why + " is a copy",
+                    join
+                            + ". If you meant to run a copy of the cluster, start "
+                            + names
+                            + " from a copy too");
+        }
+        return hasData
+                ? new Obstacle(
+                        why + " has no cluster id",
+                        start
+                                + ", or move this folder away and start "
+                                + self
+                                + " with an empty one")
+                : new Obstacle(
+                        why + " is empty",
+                        join
+                                + ". If you meant a new cluster, start "
+                                + names
+                                + " with an empty folder");
+    }
+
+    private static String hasOrHave(List<NodeId> nodes) {
+        return nodes.size() == 1 ? " has" : " have";
     }
 
     /** Returns sentences that name the nodes of different clusters, or an empty string. */
     public String problem() {
-        ClusterId own = id();
-        if (own == null) {
-            List<ClusterId> ids = reportedIds();
-            return ids.size() < 2
-                    ? ""
-                    : "This node cannot tell to which cluster it belongs, because the data folder"
-                            + " of "
-                            + NodeId.list(peersOf(ids.getFirst()))
-                            + " belongs to another cluster than that of "
-                            + NodeId.list(peersOf(ids.getLast()))
-                            + ". Their logs name the folders."
-                            + ADVICE;
+        if (claim == null) {
+            return decision == Step.AWAIT_AGREEMENT ? dispute() : "";
         }
-        List<NodeId> foreign =
-                reports.keySet().stream()
-                        .filter(peer -> ClusterId.differ(own, idOf(peer)))
-                        .toList();
+        List<NodeId> foreign = foreignPeers();
         if (foreign.isEmpty()) {
             return "";
         }
@@ -259,7 +507,19 @@ public final class ClusterIdentity {
                 + ADVICE;
     }
 
-    private List<NodeId> peersOf(ClusterId cluster) {
-        return reports.keySet().stream().filter(peer -> cluster.equals(idOf(peer))).toList();
+    private String dispute() {
+        for (Map.Entry<NodeId, Report> report : reports.entrySet()) {
+            List<NodeId> others = peersThatDifferFrom(report.getValue().claim);
+            if (!others.isEmpty()) {
+                return "This node cannot tell to which cluster it belongs, because the data folder"
+                        + " of "
+                        + report.getKey()
+                        + " belongs to another cluster than that of "
+                        + NodeId.list(others)
+                        + ". Their logs name the folders."
+                        + ADVICE;
+            }
+        }
+        return "";
     }
 }

@@ -108,7 +108,13 @@ public record ChecksummedFile(Disk disk, String directory, String name, int magi
             return null;
         }
         try (DiskFile file = disk.open(path())) {
-            FileChunk all = FileChunk.read(file, 0, Math.min(file.size(), MAX_BYTES));
+            FileChunk head = FileChunk.read(file, 0, HEAD_BYTES);
+            // A file whose head does not fit it is damaged, and may be too large for the memory.
+            ByteBuffer fields = ByteBuffer.wrap(head.bytes());
+            boolean fits =
+                    fields.getInt(0) == magic
+                            && fields.getInt(6) == file.size() - HEAD_BYTES - TAIL_BYTES;
+            FileChunk all = fits ? FileChunk.read(file, 0, Math.min(file.size(), MAX_BYTES)) : head;
             Contents contents = decode(magic, all.bytes());
             if (contents == null) {
                 String why = all.whole() ? "does not pass its checksum" : "cannot be read";

@@ -5,6 +5,7 @@ import static dev.minidynamo.teaching.simulator.FaultKind.COMPACT;
 import static dev.minidynamo.teaching.simulator.FaultKind.CUT;
 import static dev.minidynamo.teaching.simulator.FaultKind.DUPLICATE;
 import static dev.minidynamo.teaching.simulator.FaultKind.FOLDER_DELETED;
+import static dev.minidynamo.teaching.simulator.FaultKind.FOLDER_OF_A_COPY;
 import static dev.minidynamo.teaching.simulator.FaultKind.FOREIGN_FOLDER;
 import static dev.minidynamo.teaching.simulator.FaultKind.FORKED_FOLDER;
 import static dev.minidynamo.teaching.simulator.FaultKind.ISOLATE;
@@ -12,8 +13,10 @@ import static dev.minidynamo.teaching.simulator.FaultKind.KILL;
 import static dev.minidynamo.teaching.simulator.FaultKind.LATE_START;
 import static dev.minidynamo.teaching.simulator.FaultKind.LOSS;
 import static dev.minidynamo.teaching.simulator.FaultKind.MANUAL_BACKUP;
+import static dev.minidynamo.teaching.simulator.FaultKind.MOVED_FOLDER;
 import static dev.minidynamo.teaching.simulator.FaultKind.OLD_BACKUP;
 import static dev.minidynamo.teaching.simulator.FaultKind.PAUSE;
+import static dev.minidynamo.teaching.simulator.FaultKind.PLAIN_COPY;
 import static dev.minidynamo.teaching.simulator.FaultKind.SLOW_LINK;
 import static dev.minidynamo.teaching.simulator.FaultKind.WIPE;
 import static dev.minidynamo.teaching.simulator.FaultKind.WRONG_FILE;
@@ -114,7 +117,13 @@ public final class OperatorPlanGenerator {
         /** For a while, runs some nodes in the folders of an unrelated cluster. */
         MIX_UP_FOLDERS,
         /** Stops all nodes, and starts some of them with empty folders before the others. */
-        START_EMPTY_NODES_FIRST
+        START_EMPTY_NODES_FIRST,
+        /** Restores a node from a {@code cp -r}, while a node with later writes is away. */
+        RESTORE_PLAIN_COPY,
+        /** Moves the folders of some or all nodes to another file system. */
+        MOVE_FOLDERS,
+        /** For a while, runs some nodes in the folders of a copy of the cluster. */
+        MIX_UP_WITH_A_COPY
     }
 
     private final SimRandom random;
@@ -155,11 +164,18 @@ public final class OperatorPlanGenerator {
         return new SimulationPlan(seed, spec, generator.steps);
     }
 
-    /** Returns the habit of a seed. The seeds that use habits cycle through all habits. */
+    /**
+     * Returns the habit of a seed. Of six blocks with habits, two cycle through the habits with
+     * copies, which come last, and the others have one seed for each remaining habit.
+     */
     private static Habit habitOf(long seed) {
-        int round = Action.values().length;
-        long earlier = (seed - FIRST_SEED) / (3L * round) * round + seed % round;
-        return Habit.values()[(int) (earlier % Habit.values().length)];
+        long block = (seed - FIRST_SEED) / (3L * Action.values().length) % 6;
+        int first = Habit.RESTORE_PLAIN_COPY.ordinal();
+        long index =
+                block == 3 || block == 4
+                        ? first + seed % (Habit.values().length - first)
+                        : seed % first;
+        return Habit.values()[(int) index];
     }
 
     private SimClusterSpec generate(Action action) {
@@ -183,7 +199,10 @@ public final class OperatorPlanGenerator {
             case DELETE_FOLDER -> deleteFolder();
             case RESTORE_MOST_FROM_FORK -> restoreMostFromFork();
             case RESTORE_FROM_FORK_DURING_JOIN -> restoreFromForkDuringJoin();
-            case MIX_UP_FOLDERS -> mixUpFolders();
+            case MIX_UP_FOLDERS -> mixUpFolders(FOREIGN_FOLDER);
+            case MIX_UP_WITH_A_COPY -> mixUpFolders(FOLDER_OF_A_COPY);
+            case RESTORE_PLAIN_COPY -> restorePlainCopy();
+            case MOVE_FOLDERS -> moveFolders();
             case START_EMPTY_NODES_FIRST -> startEmptyNodesFirst();
         };
     }
@@ -405,9 +424,8 @@ public final class OperatorPlanGenerator {
      */
     private long restoreFromFork(int... restored) {
         long at = SETTLED_MILLIS + FORK_MILLIS + random.nextInt(MAX_DELAY_MILLIS);
-        int forkOptions = 2 + random.nextInt(2);
         for (int node : restored) {
-            backUpAndRestore(FORKED_FOLDER, node, SETTLED_MILLIS, at, forkOptions);
+            backUpAndRestore(FORKED_FOLDER, node, SETTLED_MILLIS, at, /* forkOptions= */ 2);
         }
         strictHolds = false;
         return at;
@@ -443,14 +461,50 @@ public final class OperatorPlanGenerator {
         return finish(at, at + millis + 5_000);
     }
 
-    private SimClusterSpec mixUpFolders() {
+    private SimClusterSpec mixUpFolders(FaultKind kind) {
         long at = SETTLED_MILLIS + random.nextInt(8_000);
         int first = random.nextInt(nodes);
         for (int wrong = random.nextInt(nodes - 1); wrong >= 0; wrong--) {
-            add(new Fault(at, FOREIGN_FOLDER, (first + wrong) % nodes, 0, 2_000 + delay(), 0));
+            add(new Fault(at, kind, (first + wrong) % nodes, 0, 2_000 + delay(), 0));
         }
         if (random.nextInt(2) == 0) {
             restartAll(at - 1);
+        }
+        return finish(at, at + MAX_DELAY_MILLIS);
+    }
+
+    /**
+     * One node misses some writes. Then all nodes stop, so that none remembers how much data the
+     * restored node had. The other nodes start last, or are silent at first.
+     */
+    private SimClusterSpec restorePlainCopy() {
+        int restored = random.nextInt(nodes);
+        int behind = another(restored);
+        long at = SETTLED_MILLIS + 4_000 + random.nextInt(4_000);
+        long othersMillis = 5_000 + delay();
+        killFor(SETTLED_MILLIS, behind, at - SETTLED_MILLIS);
+        FaultKind kind = random.nextInt(3) == 0 ? MANUAL_BACKUP : PLAIN_COPY;
+        add(new Fault(SETTLED_MILLIS, kind, restored, 0, at - SETTLED_MILLIS, random.nextInt(2)));
+        boolean silent = random.nextInt(2) == 0;
+        for (int node = 0; node < nodes; node++) {
+            if (node != restored && node != behind) {
+                killFor(at - 1, node, silent ? RESTART_MILLIS : othersMillis);
+                if (silent) {
+                    isolateFor(at - 1, node, othersMillis);
+                }
+            }
+        }
+        strictHolds = w > 1;
+        return finish(at, at + othersMillis + 8_000);
+    }
+
+    /** No disk is lost, so all promises hold. */
+    private SimClusterSpec moveFolders() {
+        long at = SETTLED_MILLIS + random.nextInt(8_000);
+        int first = random.nextInt(nodes);
+        int moved = random.nextInt(2) == 0 ? nodes : 1 + random.nextInt(nodes);
+        for (int i = 0; i < moved; i++) {
+            add(new Fault(at, MOVED_FOLDER, (first + i) % nodes, 0, 300 + delay(), 0));
         }
         return finish(at, at + MAX_DELAY_MILLIS);
     }

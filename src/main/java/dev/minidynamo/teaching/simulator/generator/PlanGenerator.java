@@ -62,7 +62,10 @@ public final class PlanGenerator {
                     FOLDER_DELETED,
                     SMALL_MEMORY,
                     LOST_TURNS,
-                    FOREIGN_FOLDER);
+                    FOREIGN_FOLDER,
+                    PLAIN_COPY,
+                    MOVED_FOLDER,
+                    FOLDER_OF_A_COPY);
 
     private static final Set<FaultKind> ENDS_PROCESS = EnumSet.of(KILL, POWER_LOSS);
 

@@ -189,6 +189,7 @@ class AReadyNodeCanServeTest {
     void aNodeWaitsForRReadersWhileAllMembersAreUp() {
         Story story = readyCluster();
         story.decideFates((_, request) -> request.isGossip() ? RequestFate.SENT : RequestFate.LOST);
+        story.join(N2, N1);
         story.restartWithEmptyDisk(N2);
         story.restartWithEmptyDisk(N3);
         story.waitFor(seconds(5));

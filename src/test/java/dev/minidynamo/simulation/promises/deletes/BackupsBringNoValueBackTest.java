@@ -121,7 +121,7 @@ class BackupsBringNoValueBackTest {
     @ParameterizedTest(name = "{0} of 3 nodes start empty")
     @ValueSource(ints = {0, 1, 2})
     void aBackupFromBeforeTheUpgradeBringsNothingBack(int empty) {
-        Story story = Story.ofNodes(3).start();
+        Story story = Story.ofNodes(3).withJoin().start();
         story.put(N1, KEY, w(3, STRICT));
         story.waitFor(seconds(1));
         FolderCopy backup = story.backUp(N1);

@@ -373,7 +373,8 @@ class EarlyRemovalConditionsTest {
         story.restart(third);
         story.waitFor(seconds(5));
 
-        assertThat(story.node(third).store().restored()).isFalse();
+        assertThat(story.node(third).store().status().start().notes())
+                .noneMatch(note -> note.contains("is a copy"));
         assertThat(story.node(third).store().status().setAside().values()).isZero();
     }
 

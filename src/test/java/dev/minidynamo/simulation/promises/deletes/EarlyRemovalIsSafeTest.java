@@ -215,7 +215,8 @@ class EarlyRemovalIsSafeTest {
         story.killFor(N3, millis(100));
         story.waitFor(seconds(2));
 
-        assertThat(story.node(N3).store().restored()).isFalse();
+        assertThat(story.node(N3).store().status().start().notes())
+                .noneMatch(note -> note.contains("is a copy"));
     }
 
     // ---- deleted values stay deleted

@@ -51,7 +51,7 @@ class RestoresDropOnlyDeletedValuesTest {
      * that each pass of the reaper removes some tombstones.
      */
     private void start(int nodes) {
-        story = Story.ofNodes(nodes).start();
+        story = Story.ofNodes(nodes).withJoin().start();
         KEPT.forEach(key -> put(N1, key));
         deleteFor(20);
     }
@@ -311,7 +311,8 @@ class RestoresDropOnlyDeletedValuesTest {
                 });
         runTo(at + millis(50));
         removeHorizon(N1);
-        story.disk(N1).remove(ClusterIdFile.NAME); // With an id, it would be refused.
+        // With an id, it would be refused.
+        List.of(ClusterIdFile.NAME, "kv/origin").forEach(story.disk(N1)::remove);
 
         keepsAll();
     }

@@ -97,7 +97,7 @@ class AForkedFolderErasesNothingTest {
         }
         real.waitFor(seconds(15));
 
-        real.restore(N1, separate.snapshot(N1));
+        real.restore(N1, separate.copyFolder(N1));
         real.waitFor(seconds(30));
 
         assertThat(real.isSettled(N1, N2, N3)).isTrue();
@@ -157,7 +157,8 @@ class AForkedFolderErasesNothingTest {
 
         long off = others == Others.ARE_OFF_FOR_LONG ? 2 * GRACE : 200;
         real.killFor(N1, off);
-        real.replaceFolder(N1, fork.snapshot(N1));
+        // A cluster of backups has another branch, which only a copy of its folder forgets.
+        real.replaceFolder(N1, whole ? fork.snapshot(N1) : fork.copyFolder(N1));
         switch (others) {
             case RUN -> {}
             case ONE_IS_DOWN -> real.killFor(N3, seconds(15));
@@ -173,7 +174,7 @@ class AForkedFolderErasesNothingTest {
                 .allMatch(why -> why.startsWith("n1: " + FolderHistoryCheck.REFUSED));
         assertThat(real.node(N2).status().problems().getFirst().text())
                 .startsWith("This node refuses the data folder of n1")
-                .contains("move it away", "make a copy", "node.json and kv/horizon");
+                .contains("move it away", "cp -r");
         // A node that was off for longer than the grace needs all other owners to catch up.
         if (others == Others.RUN || others == Others.RESTART) {
             assertThat(LATER).allMatch(key -> exists(real, key, 2));
@@ -211,7 +212,7 @@ class AForkedFolderErasesNothingTest {
 
     @Test
     @Tag("slow")
-    void theNewerNodeBesideTwoSnapshotsIsRefusedUntilTheOperatorMarksThemAsBackups() {
+    void theNewerNodeBesideTwoSnapshotsIsRefusedUntilTheOperatorCopiesThem() {
         Story story = Story.ofNodes(3).start();
         put(story, DELETED);
         story.waitFor(seconds(1));
@@ -227,8 +228,8 @@ class AForkedFolderErasesNothingTest {
                 .startsWith("This node refuses the data folder of n1");
 
         for (int node : restored) {
-            story.restart(node);
-            List.of("node.json", "kv/horizon").forEach(story.disk(node)::remove);
+            story.join(node, N1);
+            story.moveFolder(node);
         }
         story.waitFor(seconds(30));
 

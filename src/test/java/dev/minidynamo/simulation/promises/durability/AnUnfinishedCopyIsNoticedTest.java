@@ -55,7 +55,8 @@ class AnUnfinishedCopyIsNoticedTest {
         List.of(missing.split(" ")).forEach(copy.files()::remove);
 
         assertThat(restoreAndCatchUp()).singleElement().asString().contains(warning, "unfinished");
-        assertThat(story.node(N1).store().restored()).isTrue();
+        assertThat(story.node(N1).store().status().start().notes())
+                .anyMatch(note -> note.contains("is a copy"));
     }
 
     @Test

@@ -19,6 +19,7 @@ import dev.minidynamo.simulation.story.RequestFate;
 import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeProblem;
+import dev.minidynamo.store.model.ClusterClaim;
 import dev.minidynamo.store.model.ClusterId;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
@@ -67,7 +68,8 @@ class ClustersStayApartTest {
     }
 
     private static ClusterId savedIdOf(Story story, int node) {
-        return story.node(node).store().files().clusterId().id();
+        ClusterClaim saved = story.node(node).store().files().clusterId().claim();
+        return saved == null ? null : saved.id();
     }
 
     private static String problemsOf(Node node) {
@@ -114,11 +116,23 @@ class ClustersStayApartTest {
     }
 
     @Test
+    void anEmptyNodeDoesNotFollowASingleNodeInTheWrongFolder() {
+        story.kill(N1);
+        story.machine(N3).runInFolder(foreignFolder(N3, /* withHints= */ true));
+        story.restartWithEmptyDisk(N2);
+        story.waitFor(seconds(10));
+
+        assertThat(idOf(story, N2)).isNull();
+        assertThat(story.holds(N2, JUNK)).isFalse();
+    }
+
+    @Test
     void aShortSlipDoesNotMarkAnEmptyNode() {
         ClusterId real = idOf(story, N1);
         story.put(N1, ANN, "Ann", w(3));
         story.kill(N1);
         story.machine(N3).runInFolder(foreignFolder(N3, /* withHints= */ false));
+        story.join(N2, N1, N3);
         story.restartWithEmptyDisk(N2);
         story.waitFor(seconds(10));
         assertThat(idOf(story, N2)).isNotNull().isNotEqualTo(real);
@@ -137,6 +151,7 @@ class ClustersStayApartTest {
         story.mayBreak("I2", "n2 stores what the other cluster has written");
         story.kill(N1);
         story.machine(N3).runInFolder(foreignFolder(N3, /* withHints= */ true));
+        story.join(N2, N1, N3);
         story.restartWithEmptyDisk(N2);
         story.waitUntil(() -> story.holds(N2, JUNK), seconds(10));
         story.waitFor(seconds(1));
@@ -187,6 +202,7 @@ class ClustersStayApartTest {
         Membership ring = story.node(N1).ring().members();
         story.kill(N1);
         story.machine(N3).runInFolder(other.snapshot(N3));
+        story.join(N2, N1, N3);
         story.restartWithEmptyDisk(N2);
         story.waitFor(seconds(5));
 
@@ -285,7 +301,7 @@ class ClustersStayApartTest {
 
         assertThat(List.of(savedIdOf(story, N2), savedIdOf(story, N3)))
                 .containsOnly(savedIdOf(story, N1));
-        assertThat(savedIdOf(story, N1).equals(before)).isEqualTo(withoutId < 3);
+        assertThat(savedIdOf(story, N1).family() == before.family()).isEqualTo(withoutId < 3);
         assertThat(story.get(N2, ANN, r(3, STRICT))).hasValues("Ann");
     }
 

@@ -25,8 +25,9 @@ final class ForkSteps {
         story.put(N1, key, w(3, STRICT));
     }
 
+    /** Takes snapshots, because a cluster that starts from copies would get another id. */
     static List<FolderCopy> backup(Story story, int nodes) {
-        return IntStream.range(0, nodes).mapToObj(story::backUp).toList();
+        return IntStream.range(0, nodes).mapToObj(story::snapshot).toList();
     }
 
     /** Starts a backup as a separate cluster. */

@@ -93,14 +93,13 @@ class ANodeCountsOnlyWithItsDataTest {
     }
 
     @Test
-    @DisplayName(
-            "P3: a backup that is alone returns its values, but says of no key that it is missing")
-    void aBackupThatIsAloneReturnsOnlyWhatItHas() {
+    @DisplayName("P3: a backup that is alone answers no reads")
+    void aBackupThatIsAloneAnswersNoReads() {
         Key older = key(1);
         story.put(N1, older, w(3, STRICT));
         startABackupAlone();
 
-        assertThat(story.get(N1, older, r(1))).isFound();
+        assertThat(story.get(N1, older, r(1))).isUnavailable();
         assertThat(story.get(N1, KEY, r(1))).isUnavailable();
     }
 

@@ -78,7 +78,7 @@ class EmptyNodesWaitForAllMembersTest {
     @ParameterizedTest
     @EnumSource
     void twoEmptyNodesRefuseWhatTheThirdMayKnowBetter(Kind kind) {
-        Story story = Story.ofNodes(3).productionTimes().start();
+        Story story = Story.ofNodes(3).withJoin().productionTimes().start();
         story.put(N1, MILK, "1 l", w(3));
         List.of(N1, N2, N3).forEach(story::kill);
         for (int node : List.of(N2, N3)) {
@@ -97,8 +97,9 @@ class EmptyNodesWaitForAllMembersTest {
         assertThat(story.node(N3).status().problems())
                 .extracting(NodeProblem::text)
                 .containsExactly(
-                        "n1 has not answered yet, and may hold data; start it, with an empty folder"
-                                + " if its data is lost.");
+                        "n1 has not answered yet, and may hold data; start it if it is stopped, or"
+                            + " else check the network; give it an empty folder only if its data is"
+                            + " lost.");
 
         story.startAndWait(N1);
         story.waitUntil(story::isSettled, seconds(30));
@@ -177,7 +178,7 @@ class EmptyNodesWaitForAllMembersTest {
     /** The new nodes learn the id of n1, but not its ring, so n1 refuses their heartbeats. */
     @Test
     void theIdAloneIsNoAnswer() {
-        Story story = Story.ofNodes(1).spares(2).n(1).r(1).w(1).start();
+        Story story = Story.ofNodes(1).spares(2).withJoin().n(1).r(1).w(1).start();
         RequestFate replyIsLost =
                 RequestFate.answeredWith(_ -> new Reply.Failed(Reply.Failure.BROKEN, ""));
         story.decideFates((to, request) ->

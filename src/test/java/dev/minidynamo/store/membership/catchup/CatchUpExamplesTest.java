@@ -9,7 +9,6 @@ import static dev.minidynamo.simulation.story.StoryTerms.joining;
 import static dev.minidynamo.simulation.story.StoryTerms.seconds;
 import static dev.minidynamo.store.replica.ReadEligibility.AWAY;
 import static dev.minidynamo.store.replica.ReadEligibility.BLANK;
-import static dev.minidynamo.store.replica.ReadEligibility.CUT_OFF;
 import static dev.minidynamo.store.replica.ReadEligibility.UNCHECKED;
 import static dev.minidynamo.store.replica.ReadEligibility.YES;
 
@@ -53,17 +52,15 @@ class CatchUpExamplesTest {
     }
 
     @Test
-    void aRecentBackupCountsAsOldOnceAPeerAnswers() {
+    void aRecentBackupCountsAsOldFromItsStart() {
         FolderCopy backup = story.backUp(N1);
         story.kill(N1);
         story.replaceFolder(N1, backup);
         story.cut(List.of(N1), List.of(N2, N3));
         story.start(N1);
-        assertThat(statesUntil(N1, CUT_OFF)).containsExactly(UNCHECKED, CUT_OFF);
+        story.after(seconds(5), story::healNetwork);
 
-        story.healNetwork();
-
-        assertThat(statesUntil(N1, YES)).containsExactly(CUT_OFF, AWAY, YES);
+        assertThat(statesUntil(N1, YES)).containsExactly(AWAY, YES);
     }
 
     @Test

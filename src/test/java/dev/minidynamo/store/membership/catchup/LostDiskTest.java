@@ -146,7 +146,7 @@ class LostDiskTest {
     @DisplayName("However many disks are lost, what a running owner holds is copied before")
     @Tag("slow")
     void afterTheLossOfWDisksWhatIsLeftIsStillCopiedFirst(int lost, int w) {
-        Story story = Story.ofNodes(3).r(1).w(w).asInProduction().startWithKeys(3_000);
+        Story story = Story.ofNodes(3).r(1).w(w).withJoin().asInProduction().startWithKeys(3_000);
         for (int node = 0; node < lost; node++) {
             story.kill(node);
             story.loseDisk(node);

@@ -1,0 +1,225 @@
+package dev.minidynamo.simulation.promises.lostdisk;
+
+import static dev.minidynamo.simulation.story.StoryTerms.N1;
+import static dev.minidynamo.simulation.story.StoryTerms.N2;
+import static dev.minidynamo.simulation.story.StoryTerms.N3;
+import static dev.minidynamo.simulation.story.StoryTerms.N4;
+import static dev.minidynamo.simulation.story.StoryTerms.assertThat;
+import static dev.minidynamo.simulation.story.StoryTerms.key;
+import static dev.minidynamo.simulation.story.StoryTerms.millis;
+import static dev.minidynamo.simulation.story.StoryTerms.r;
+import static dev.minidynamo.simulation.story.StoryTerms.seconds;
+import static dev.minidynamo.simulation.story.StoryTerms.w;
+import static dev.minidynamo.store.coordinator.operation.QuorumMode.STRICT;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.simulation.story.Story;
+import dev.minidynamo.store.coordinator.operation.WriteOutcome;
+import dev.minidynamo.store.model.ClusterId;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.teaching.simulator.FolderCopy;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.List;
+
+/**
+ * P1, P5 and P13. Operators copy and move data folders, and start new clusters beside old nodes.
+ */
+@Execution(ExecutionMode.CONCURRENT)
+class ACopyIsNotItsOriginalTest {
+
+    private static final Key SEAT = key("seat");
+    private static final List<Integer> THREE = List.of(N1, N2, N3);
+
+    private static ClusterId idOf(Story story, int node) {
+        return story.node(node).catchUp().clusterIdentity().id();
+    }
+
+    private static void assertRejected(WriteOutcome outcome, String reason) {
+        assertThat(outcome).isRejected();
+        assertThat(outcome.toString()).contains(reason);
+    }
+
+    private static void awaitSettled(Story story) {
+        story.waitFor(seconds(1));
+        story.waitUntil(story::isSettled, seconds(30));
+    }
+
+    /**
+     * Only n3 still has the booking. {@code --join} gives n2 its id, so only the catch-up is left.
+     */
+    @ParameterizedTest(name = "by cp -r: {0}, n3 is silent: {1}")
+    @CsvSource({"true, false", "true, true", "false, true"})
+    void aRestoredNodeSkipsNoOwnerEvenAfterARestart(boolean plain, boolean silent) {
+        Story story = Story.ofNodes(3).withJoin().productionTimes().start();
+        FolderCopy copy = plain ? story.copyFolder(N2) : story.backUp(N2);
+        story.kill(N1);
+        story.put(N2, SEAT, "Ann", w(2, STRICT));
+        story.kill(N2);
+        story.kill(N3);
+        story.replaceFolder(N2, copy);
+        if (silent) {
+            story.cut(List.of(N3), List.of(N1, N2));
+        }
+        story.startAndWait(N1);
+        story.startAndWait(N2);
+        story.waitUntil(() -> idOf(story, N2) != null, seconds(5));
+        story.waitFor(millis(100));
+        story.restart(N2);
+
+        assertThat(story.happens(() -> story.hasCaughtUp(N2), seconds(30))).isFalse();
+        assertThat(story.get(N1, SEAT, r(2, STRICT))).isUnavailable();
+        story.healNetwork();
+        story.startAndWait(N3);
+        awaitSettled(story);
+        assertThat(story.get(N1, SEAT, r(2, STRICT))).hasValues("Ann");
+    }
+
+    @Test
+    void aCopyOfAWholeClusterLeavesNoTraceInTheOriginal() {
+        Story real = Story.ofNodes(3).start();
+        real.put(N1, SEAT, "Ann", w(3));
+        Story copy = real.fork(THREE.stream().map(real::copyFolder).toList());
+        copy.mayBreak("I2", "the original cluster has written the first value");
+        copy.startAll();
+        awaitSettled(copy);
+        copy.put(N1, SEAT, "test", w(3));
+        copy.waitFor(seconds(1));
+        real.waitFor(copy.now() - real.now());
+
+        real.machine(N3).runInFolder(copy.snapshot(N3));
+        real.waitFor(seconds(10));
+
+        assertThat(real.node(N1).status().problems().toString())
+                .contains("another cluster than that of n3");
+        real.machine(N3).returnToOwnFolder();
+        awaitSettled(real);
+        assertThat(real.get(N1, SEAT, r(3))).hasValues("Ann");
+    }
+
+    @Test
+    void aMovedClusterKeepsItsHintsAndAcceptsItsOldBackups() {
+        Story story = Story.ofNodes(3).productionTimes().start();
+        FolderCopy backup = story.backUp(N2);
+        ClusterId before = idOf(story, N1);
+        story.kill(N3);
+        story.put(N1, SEAT, "Ann", w(2));
+        story.waitFor(seconds(1));
+
+        THREE.forEach(story::moveFolder);
+        story.waitFor(seconds(20));
+
+        assertThat(story.node(N1).hints().status().count()).isEqualTo(1);
+        assertRejected(story.tryPut(N1, key("early"), w(1)), "n3 has not answered");
+        story.startAndWait(N3);
+        awaitSettled(story);
+        assertThat(idOf(story, N1)).isNotEqualTo(before);
+        assertThat(idOf(story, N1).family()).isEqualTo(before.family());
+        story.restore(N2, backup);
+        awaitSettled(story);
+        assertThat(story.get(N2, SEAT, r(3, STRICT))).hasValues("Ann");
+    }
+
+    /** The file of the empty founder lacks n4, which has joined. */
+    @Test
+    void anEmptyNodeAmongCopiesTakesTheirRingAndFamily() {
+        Story story = Story.ofNodes(3).spares(1).start();
+        story.moveToMembers(N1, N2, N3, N4);
+        awaitSettled(story);
+        story.put(N1, SEAT, "Ann", w(3));
+        ClusterId before = idOf(story, N1);
+
+        story.restartWithEmptyDisk(N1);
+        List.of(N2, N3, N4).forEach(story::moveFolder);
+        awaitSettled(story);
+
+        assertThat(idOf(story, N1).family()).isEqualTo(before.family());
+        assertThat(story.node(N1).ring().nodes()).hasSize(4);
+        assertThat(story.get(N1, SEAT, r(3, STRICT))).hasValues("Ann");
+    }
+
+    @Test
+    void aBackupFromBeforeTheClusterGrewFoundsNoCluster() {
+        Story story = Story.ofNodes(1).spares(2).n(1).r(1).w(1).start();
+        FolderCopy backup = story.backUp(N1);
+        story.restartAllWithMembers(N1, N2, N3);
+        story.waitFor(seconds(10));
+        awaitSettled(story);
+
+        story.restore(N1, backup);
+        awaitSettled(story);
+
+        assertThat(idOf(story, N1)).isEqualTo(idOf(story, N2));
+    }
+
+    @ParameterizedTest(name = "moved: {0}")
+    @ValueSource(booleans = {false, true})
+    void twoNodesBesideOneOriginalWaitUntilTheOperatorNamesIt(boolean moved) {
+        Story story = Story.ofNodes(3).start();
+        story.put(N1, SEAT, "Ann", w(3));
+        List.of(N1, N2).forEach(moved ? story::moveFolder : story::restartWithEmptyDisk);
+        story.waitFor(seconds(20));
+
+        assertRejected(story.tryPut(N1, SEAT, w(1)), "--join=");
+        assertThat(story.node(N2).status().problems().toString())
+                .contains("n3 has the data of an existing cluster", "--join=");
+        story.join(N1, N3);
+        story.restart(N1);
+        awaitSettled(story);
+        assertThat(story.get(N2, SEAT, r(3, STRICT))).hasValues("Ann");
+    }
+
+    @Test
+    void aNewClusterIgnoresAForgottenNodeWhichThenServesNoClients() {
+        Story story = Story.ofNodes(3).spares(1).start();
+        story.moveToMembers(N1, N2, N3, N4);
+        awaitSettled(story);
+        ClusterId old = idOf(story, N4);
+
+        THREE.forEach(story::restartWithEmptyDisk);
+        story.waitFor(seconds(10));
+
+        assertThat(idOf(story, N1)).isNotNull().isNotEqualTo(old);
+        assertRejected(story.tryPut(N4, SEAT, w(1)), "different clusters");
+        assertThat(story.get(N4, SEAT, r(1))).isUnavailable();
+    }
+
+    @ParameterizedTest(name = "copies: {0}")
+    @ValueSource(booleans = {false, true})
+    void aDrawnIdReachesAllMembersWheneverTheyRestart(boolean copies) {
+        for (long millis = 0; millis < 800; millis += millis < 5 ? 1 : 150) {
+            Story story = copies ? Story.ofNodes(3).start() : Story.ofNodes(3).notStarted();
+            if (copies) {
+                THREE.forEach(story::moveFolder);
+            } else {
+                story.startAll();
+            }
+            story.waitUntil(() -> story.isUp(N1) && idOf(story, N1) != null, seconds(10));
+            story.waitFor(millis);
+
+            THREE.forEach(node -> story.cutPowerFor(node, millis(100)));
+
+            awaitSettled(story);
+            story.end();
+        }
+    }
+
+    @Test
+    void aCopyStartsOnAFullDisk() {
+        Story story = Story.ofNodes(3).start();
+        story.put(N1, SEAT, "Ann", w(3));
+        story.moveFolder(N2);
+        story.fillDisk(N2);
+
+        awaitSettled(story);
+
+        assertThat(story.get(N2, SEAT, r(3))).hasValues("Ann");
+    }
+}
