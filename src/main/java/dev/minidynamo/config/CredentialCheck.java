@@ -14,8 +14,7 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.util.PlaceholderResolutionException;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.io.File;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -36,8 +35,8 @@ public final class CredentialCheck {
 
     private static final String CREDENTIAL = "(other[^a-z]?)?secret|api[^a-z]?token";
     private static final String PREFIXED =
-            "dynamo[^a-z]*((cluster|shared|admin|auth|access|bearer)[^a-z]?)?"
-                    + ("(" + CREDENTIAL + "|token|password|api[^a-z]?key)");
+            "(spring.security.user.password|dynamo[^a-z]*((cluster|shared|admin|auth|access|bearer)[^a-z]?)?"
+                    + ("(" + CREDENTIAL + "|token|password|api[^a-z]?key))");
 
     /** Excludes the variables that Kubernetes sets for a service such as dynamo-token-issuer. */
     private static final String NO_SERVICE = "(?!.*_(SERVICE_HOST|PORT)(_|$))";
@@ -79,6 +78,7 @@ public final class CredentialCheck {
 
     /** Throws a {@link CommandException} if a credential would be ignored or changed. */
     public static void check(ConfigurableEnvironment environment) {
+        requireNoFolder(new File(environment.getProperty("user.dir"), "application.yaml"));
         Map<String, String> used = new HashMap<>();
         List<Attempt> unread = new ArrayList<>();
         for (PropertySource<?> source : environment.getPropertySources()) {
@@ -86,7 +86,8 @@ public final class CredentialCheck {
                 continue;
             }
             if (source instanceof ConfigTreePropertySource tree) {
-                requireFiles(tree.getSource());
+                CREDENTIALS.forEach(
+                        name -> requireNoFolder(tree.getSource().resolve(name).toFile()));
             }
             boolean variables = source instanceof SystemEnvironmentPropertySource;
             for (String name : listed.getPropertyNames()) {
@@ -125,14 +126,12 @@ public final class CredentialCheck {
     }
 
     /** Docker mounts an empty folder in place of a file that does not exist. */
-    private static void requireFiles(Path configTree) {
-        for (String credential : CREDENTIALS) {
-            if (Files.isDirectory(configTree.resolve(credential))) {
-                throw new CommandException(
-                        configTree.resolve(credential)
-                                + " is a folder, but must be a file; check that the source of its"
-                                + " mount exists.");
-            }
+    private static void requireNoFolder(File file) {
+        if (file.isDirectory()) {
+            throw new CommandException(
+                    file
+                            + " is a folder, but must be a file; check that the source of its mount"
+                            + " exists.");
         }
     }
 

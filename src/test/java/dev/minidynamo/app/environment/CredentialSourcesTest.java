@@ -165,6 +165,7 @@ class CredentialSourcesTest {
         "VARIABLE, DYNAMO_PASSWORD",
         "VARIABLE, MINI_DYNAMO_SECRET",
         "VARIABLE, DYNAMO_ADMIN_PASSWORD",
+        "VARIABLE, SPRING_SECURITY_USER_PASSWORD",
         "VARIABLE, FILE__DYNAMO_SECRET",
         "SYSTEM_PROPERTY, DYNAMO_SECRET",
         "JSON, DYNAMO_API_TOKEN",
@@ -233,6 +234,13 @@ class CredentialSourcesTest {
         set(Source.CONFIG_TREE, "dynamo.sync", "true");
         Files.createDirectory(folder.resolve("secrets/dynamo.secret"));
         assertThat(error()).contains("dynamo.secret is a folder");
+    }
+
+    @Test
+    void aFolderInPlaceOfTheFileOfSettingsEndsTheStart() throws IOException {
+        systemProperties.put("user.dir", folder.resolve("app").toString());
+        Files.createDirectories(folder.resolve("app/application.yaml"));
+        assertThat(error()).contains("application.yaml is a folder");
     }
 
     @Test
