@@ -9,6 +9,7 @@ import dev.minidynamo.server.replication.HttpTransport;
 import dev.minidynamo.server.runtime.DiskWorkerThread;
 import dev.minidynamo.server.runtime.EventLoop;
 import dev.minidynamo.server.runtime.FileDisk;
+import dev.minidynamo.server.runtime.ReadOnlyFileDisk;
 import dev.minidynamo.server.runtime.ServerProcess;
 import dev.minidynamo.server.runtime.SystemClock;
 import dev.minidynamo.store.Node;
@@ -20,6 +21,7 @@ import dev.minidynamo.store.hints.HintOptions;
 import dev.minidynamo.store.membership.MembershipOptions;
 import dev.minidynamo.store.membership.NodesFileDifference;
 import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.NodeEnvironment;
@@ -27,6 +29,7 @@ import dev.minidynamo.store.protocol.BatchAdmissionCheck;
 import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.store.protocol.RequestHandler;
 import dev.minidynamo.store.storage.StoreOptions;
+import dev.minidynamo.store.storage.state.RingFile;
 import dev.minidynamo.store.storage.wal.LogOptions;
 import dev.minidynamo.web.ApiOptions;
 
@@ -48,6 +51,7 @@ import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Creates what a node runs on: its options, threads, clock and network. {@link StoreConfiguration}
@@ -237,14 +241,20 @@ public class NodeConfiguration {
                 new MembershipOptions(fileSource, settings.drain().toMillis(), namedMembers()));
     }
 
-    /** Returns the members whose cluster id the operator vouches for. */
-    private List<NodeId> namedMembers() {
-        return cluster.nodes().stream()
+    /**
+     * Returns the members whose cluster id the operator vouches for. Only the saved ring has those
+     * that have joined the running cluster.
+     */
+    List<NodeId> namedMembers() {
+        Membership saved = new RingFile(new ReadOnlyFileDisk(settings.dataOf(self))).read();
+        ClusterConfig known = saved == null ? cluster : saved.config();
+        return Stream.concat(cluster.nodes().stream(), known.nodes().stream())
                 .filter(member ->
                         settings.localNodes().contains(member.id().value())
                                 || settings.seeds().stream()
                                         .anyMatch(HostPort.parse(member.address())::isSameAs))
                 .map(ClusterConfig.Member::id)
+                .distinct()
                 .toList();
     }
 

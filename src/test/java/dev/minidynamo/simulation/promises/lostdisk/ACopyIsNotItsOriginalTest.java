@@ -16,9 +16,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
+import dev.minidynamo.store.membership.identity.ClusterIdentity;
+import dev.minidynamo.store.model.ClusterClaim;
 import dev.minidynamo.store.model.ClusterId;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.teaching.simulator.FolderCopy;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -27,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -209,6 +215,69 @@ class ACopyIsNotItsOriginalTest {
             awaitSettled(story);
             story.end();
         }
+    }
+
+    @Test
+    void aCopyThatHasCaughtUpRestartsLikeAnOriginal() {
+        Story story = Story.ofNodes(3).start();
+        story.put(N1, SEAT, "Ann", w(3));
+        story.moveFolder(N2);
+        awaitSettled(story);
+
+        story.kill(N3);
+        story.restart(N2);
+        story.waitFor(seconds(5));
+
+        assertThat(story.get(N1, SEAT, r(2, STRICT))).hasValues("Ann");
+    }
+
+    @Test
+    void joinDoesNotVouchForDataWithoutAnId() {
+        Story story = Story.ofNodes(3).withJoin().start();
+        story.put(N1, SEAT, "Ann", w(3));
+        story.kill(N2);
+        story.kill(N3);
+        FolderCopy folder = story.snapshot(N2);
+        folder.files().keySet().removeAll(List.of("cluster-id", "kv/origin"));
+        story.replaceFolder(N2, folder);
+
+        story.startAndWait(N2);
+        story.waitFor(seconds(5));
+
+        assertRejected(story.tryPut(N2, SEAT, w(1)), "has no cluster id");
+        story.startAndWait(N3);
+        awaitSettled(story);
+        assertThat(idOf(story, N2)).isEqualTo(idOf(story, N1));
+    }
+
+    @Test
+    void theRingOfACopyDoesNotReachItsOriginal() {
+        Story story = Story.ofNodes(4).start();
+        ClusterIdentity original = story.node(N1).catchUp().clusterIdentity();
+        Membership ring = story.node(N1).ring().members();
+        List<Request> handled = new ArrayList<>();
+
+        original.restrict(
+                        (_, request, _) -> handled.add(request),
+                        original.claim().with(ClusterClaim.Status.COPIED))
+                .handle(
+                        SimClusterSpec.id(N2),
+                        new Request.ShareRing(ring.without(SimClusterSpec.id(N4))),
+                        _ -> {});
+
+        assertThat(handled).containsExactly(new Request.ShareRing(ring));
+    }
+
+    @Test
+    void aNodeThatAnotherClusterOutnumbersListsNoKeys() {
+        FolderCopy foreign = Story.ofNodes(3).seed(77).start().snapshot(N3);
+        Story story = Story.ofNodes(3).start();
+
+        story.restore(N3, foreign);
+        story.waitFor(seconds(15));
+
+        assertThat(story.waitForAnswer(story.clientOf(N3).list(10, r(1)), seconds(10)).toString())
+                .contains("different clusters");
     }
 
     @Test
