@@ -75,8 +75,9 @@ final class Get {
         }
     }
 
-    /** Starts again after a change of the ring. */
+    /** Starts again after a change of the ring, or while a new cluster starts. */
     void restart(ReplicaSelector newReplicas) {
+        runner.forgetRounds();
         prepare(newReplicas);
         read();
     }

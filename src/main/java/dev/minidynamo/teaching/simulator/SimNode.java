@@ -236,7 +236,7 @@ public final class SimNode {
         end(End.EXIT);
     }
 
-    boolean isGone() {
+    public boolean isGone() {
         return gone;
     }
 

@@ -376,6 +376,9 @@ public sealed class InvariantMonitor implements SimClusterListener permits Story
         stores.ended(node);
         snapshots.ended(node);
         clients().nodeEnded(node);
+        if (node.isGone()) {
+            lostWrites.left(node);
+        }
     }
 
     /** Called after every event. */

@@ -98,9 +98,30 @@ public final class LostWriteChecker {
      */
     void surfaced(Key key, Version version) {
         boolean possible = monitor.disksLost() > 0 || monitor.unsynced().lastLossNanos() >= 0;
-        boolean lost = possible && !isStored(key, version) && !isHinted(key, version);
+        boolean lost =
+                possible
+                        && !isStored(cluster.nodes, key, version)
+                        && !isHinted(cluster.nodes, key, version);
         if (lost && !version.equals(acknowledged(key))) {
             gone.merge(key, version, ClientHistoryChecker::higher);
+        }
+    }
+
+    /**
+     * Records that a node has ended after it has left the ring. It may have taken a write after it
+     * had handed over its data. No member accepted that write, so it was not acknowledged, but the
+     * node may have returned it to a read.
+     */
+    void left(SimNode node) {
+        List<SimNode> others = cluster.nodes.stream().filter(other -> other != node).toList();
+        for (Key key : cluster.keys) {
+            Version version = monitor.history().surfaced(key);
+            if (version != null
+                    && !version.equals(acknowledged(key))
+                    && !isStored(others, key, version)
+                    && !isHinted(others, key, version)) {
+                gone.merge(key, version, ClientHistoryChecker::higher);
+            }
         }
     }
 
@@ -204,19 +225,19 @@ public final class LostWriteChecker {
      */
     void lookAt(Key key) {
         Version version = acknowledged(key);
-        if (version == null || isStored(key, version) || isForgotten(key, version)) {
+        if (version == null || isStored(cluster.nodes, key, version) || isForgotten(key, version)) {
             onlyHinted.remove(key);
             return;
         }
         onlyHinted.add(key);
         InvariantViolation.check(
-                isHinted(key, version),
+                isHinted(cluster.nodes, key, version),
                 "I1",
                 () -> "nobody holds the acknowledged " + version + " of " + key);
     }
 
-    private boolean isStored(Key key, Version version) {
-        for (SimNode node : cluster.nodes) {
+    private boolean isStored(List<SimNode> nodes, Key key, Version version) {
+        for (SimNode node : nodes) {
             Version held =
                     ClientHistoryChecker.higher(
                             monitor.heldBy(node, key), monitor.unsynced().left(node, key));
@@ -231,8 +252,8 @@ public final class LostWriteChecker {
      * Whether some node has a hint with this version or a newer one. For a node that is down, the
      * hints of its last process count, except those that a power loss has taken.
      */
-    private boolean isHinted(Key key, Version version) {
-        for (SimNode node : cluster.nodes) {
+    private boolean isHinted(List<SimNode> nodes, Key key, Version version) {
+        for (SimNode node : nodes) {
             if (node.last() != null && !monitor.isLost(node)) {
                 for (Reply.HeldHint hint : node.last().hints().heldFor(key)) {
                     Version left = monitor.unsynced().left(node, key, hint);
