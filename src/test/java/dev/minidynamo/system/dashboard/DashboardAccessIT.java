@@ -70,6 +70,8 @@ class DashboardAccessIT extends DashboardFixture {
         page.press("2");
         seen(page.card("n2")).isFocused();
         page.press("s");
+        // The form ignores a second key until its request has been answered.
+        seen(page.find("#toasts")).containsText("n2");
         page.isIn("n2", "paused");
         page.press("s");
         page.isIn("n2", "up");
