@@ -87,7 +87,7 @@ function takeDelta(delta) {
   for (const pending of pendingDeltas.splice(0)) {
     for (const event of pending.events) tell("timeline", event);
     tell("delta", pending.delta);
-    noteMembers(pending.delta.values.page);
+    noteMembers(pending.delta.page);
   }
 }
 
@@ -98,10 +98,10 @@ function take(all) {
   pendingDeltas = [];
   showFragments(all.fragments);
   const { page, started } = document.body.dataset;
-  document.body.dataset.started = all.values.started;
-  if (mayReload && all.values.started !== started && all.values.page !== page) location.reload();
+  document.body.dataset.started = all.started;
+  if (mayReload && all.started !== started && all.page !== page) location.reload();
   tell("snapshot", all);
-  noteMembers(all.values.page);
+  noteMembers(all.page);
 }
 
 function noteMembers(page) {

@@ -29,7 +29,7 @@ class BigScreenControllerTest extends AbstractDashboardTest {
         assertThat(body(get("/big-screen"))).contains(">screen-a<", "&lt;b&gt;rice");
 
         mvc.perform(request("/console", "put", "screen-b").param("value", "cake"));
-        assertThat(body(get("/parts/big-screen")))
+        assertThat(body(get("/big-screen")))
                 .contains(">screen-b<", ">cake<")
                 .doesNotContain("rice");
         assertThat(body(get("/big-screen").param("key", "screen-a"))).contains("rice");

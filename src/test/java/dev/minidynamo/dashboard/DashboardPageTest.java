@@ -10,13 +10,11 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.redirectedUrl;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
-import dev.minidynamo.dashboard.live.EventStreamHub;
-
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.http.MediaType;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
@@ -34,10 +32,8 @@ class DashboardPageTest extends AbstractDashboardTest {
     private static final String OWN = "http://localhost";
     private static final String NASTY = "<script>alert('k')</script>\"&";
 
-    @Autowired private EventStreamHub hub;
-
-    private String value(String name) {
-        return String.valueOf(((Map<?, ?>) hub.state().get("values")).get(name));
+    private String shown(String selector) throws Exception {
+        return Jsoup.parse(body(get("/"))).select(selector).text();
     }
 
     @Test
@@ -193,8 +189,7 @@ class DashboardPageTest extends AbstractDashboardTest {
 
     @Test
     void theLookupHasTheVersionsOfNodesThatDoNotReportTheirCopies() throws Exception {
-        for (String path :
-                List.of("/lookup?key=cat", "/?key=cat", "/events/state?page=live&key=cat")) {
+        for (String path : List.of("/?key=cat", "/events/state?page=live&key=cat")) {
             await().untilAsserted(() ->
                     assertThat(body(get(path)))
                             .contains(
@@ -254,11 +249,11 @@ class DashboardPageTest extends AbstractDashboardTest {
                                 0,
                                 "leftMillis",
                                 20_000));
-        await().until(() -> value("link.n1.n3").equals("cut"));
-        assertThat(value("link.n1.n3.text")).startsWith("cut, ends in ");
+        String fault = "#links [data-between='n1 n3'] span";
+        await().until(() -> shown(fault).startsWith("cut, ends in "));
 
         n1.links = Map.of();
-        await().until(() -> value("link.n1.n3").equals("ok"));
+        await().until(() -> shown(fault).isEmpty());
     }
 
     @Test
@@ -266,10 +261,10 @@ class DashboardPageTest extends AbstractDashboardTest {
     void pausedHintDeliveryIsShown() {
         FakeNode n1 = nodes.all().getFirst();
         n1.hintsPaused = true;
-        await().until(() -> value("n1.hints").endsWith("; delivery paused"));
+        await().until(() -> shown("body").contains("delivery is paused"));
 
         n1.hintsPaused = false;
-        await().until(() -> !value("n1.hints").contains("paused"));
+        await().until(() -> !shown("body").contains("delivery is paused"));
     }
 
     @Test
@@ -280,10 +275,11 @@ class DashboardPageTest extends AbstractDashboardTest {
 
     @Test
     void theStateForPollingHoldsEverything() throws Exception {
-        mvc.perform(get("/events/state"))
+        mvc.perform(get("/events/state?page=live"))
                 .andExpect(status().isOk())
-                .andExpect(jsonPath("$.values['health.level']").isNotEmpty())
-                .andExpect(jsonPath("$.values['n1.keys']").value("1,204"))
+                .andExpect(jsonPath("$.page").isNotEmpty())
+                .andExpect(jsonPath("$.started").isNotEmpty())
+                .andExpect(jsonPath("$.fragments.sentence").isNotEmpty())
                 .andExpect(jsonPath("$.samples").isNotEmpty())
                 .andExpect(jsonPath("$.timeline[0].text").isNotEmpty());
     }

@@ -150,12 +150,6 @@ class FragmentsTest extends AbstractDashboardTest {
     }
 
     @Test
-    void theReleasedJsonHasNoFragments() throws Exception {
-        assertThat(JsonMapper.shared().readTree(body(get("/events/state"))).propertyNames())
-                .containsExactlyInAnyOrder("values", "samples", "marks", "timeline");
-    }
-
-    @Test
     void aKeyStaysTextInFragments() throws Exception {
         for (String page :
                 List.of("live", "big-screen", "big-screen&show=ring", "keys&list=true")) {

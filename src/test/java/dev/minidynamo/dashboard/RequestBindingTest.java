@@ -20,12 +20,12 @@ class RequestBindingTest extends AbstractDashboardTest {
     @ParameterizedTest
     @CsvSource({
         "/, key.x",
-        "/lookup, key[0]",
+        "/, key[0]",
         "/keys, prefix[0]",
-        "/hints, keeper.a.b",
+        "/, keeper.a.b",
         "/plan, add[x]",
         "/big-screen, value[",
-        "/parts/live, key.class"
+        "/, key.class"
     })
     void anUnknownParameterIsIgnored(String path, String name) throws Exception {
         assertThat(body(get(path).param(name, "stray-text"))).doesNotContain("stray-text");

@@ -88,7 +88,11 @@ public final class CacheTraining {
         UnpackedProgramLoader.main(new String[] {"console", "--listen=" + HOST + ":" + port});
         try (TrainingClient browser = new TrainingClient(port, "browser")) {
             browser.visit(
-                    "/?key=shared0", "/css/base.css", "/events/state", "/keys", "/kv/missing");
+                    "/?key=shared0",
+                    "/css/base.css",
+                    "/events/state?page=live",
+                    "/keys",
+                    "/kv/missing");
         }
     }
 

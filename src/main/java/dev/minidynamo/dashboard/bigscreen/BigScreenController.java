@@ -152,26 +152,15 @@ public class BigScreenController {
     @GetMapping("/" + PAGE)
     String page(
             ConsoleTarget target, ConsoleFields.Condition condition, Layout layout, Model model) {
-        return renderWithKey(ConsoleFields.afterRequest(target, condition), layout, model);
+        return render(ConsoleFields.afterRequest(target, condition), layout, model);
     }
 
     /** Renders the page. First polls the nodes if they have not reported the page's key yet. */
-    private String renderWithKey(ConsoleFields fields, Layout layout, Model model) {
+    private String render(ConsoleFields fields, Layout layout, Model model) {
         Key key = follow(fields.target(), scenarios.panel(layout.scenario()));
         if (key != null && !poller.snapshot().copies().covers(key)) {
             poller.look();
         }
-        return render(fields, layout, model);
-    }
-
-    /** Returns the page without waiting for the nodes. */
-    @GetMapping("/parts/" + PAGE)
-    String update(
-            ConsoleTarget target, ConsoleFields.Condition condition, Layout layout, Model model) {
-        return render(ConsoleFields.afterRequest(target, condition), layout, model);
-    }
-
-    private String render(ConsoleFields fields, Layout layout, Model model) {
         Moment moment = hub.moment();
         ConsoleForm form = fields.request(moment.snapshot());
         model.addAllAttributes(Fragment.variablesOf(fragments(moment, fields.target(), layout)))
@@ -304,8 +293,7 @@ public class BigScreenController {
         ConsoleQuestion question = ConsoleQuestion.about(fields, poller.snapshot());
         if (question != null) {
             return new ModelAndView(
-                    renderWithKey(fields, layout, model),
-                    Map.of("question", question, "sent", sent));
+                    render(fields, layout, model), Map.of("question", question, "sent", sent));
         }
         ConsoleForm request = fields.request(poller.snapshot());
         if (!OPERATIONS.contains(request.operation())) {

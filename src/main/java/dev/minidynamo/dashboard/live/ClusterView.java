@@ -17,7 +17,6 @@ import java.util.Map;
  */
 public record ClusterView(
         String page,
-        String mode,
         HealthView health,
         RingGeometry ring,
         List<NodeHead> heads,
@@ -37,7 +36,6 @@ public record ClusterView(
         RingGeometry ring = RingGeometry.of(snapshot.shown(), snapshot.ring());
         return new ClusterView(
                 Long.toHexString(page),
-                snapshot.mode(),
                 HealthView.of(snapshot),
                 ring,
                 NodeHead.all(snapshot, ring, actionsInProgress),

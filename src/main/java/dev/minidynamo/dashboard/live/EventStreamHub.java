@@ -8,9 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.MediaType;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.RestController;
+import org.springframework.stereotype.Component;
 import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
@@ -38,7 +36,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * If a page falls behind, its queue is replaced by the whole state. The page stays connected, so it
  * shows "reconnecting" only if the dashboard is really gone.
  */
-@RestController
+@Component
 public final class EventStreamHub {
 
     /** Returns the HTML of a page's fragments by their ids. It may block. */
@@ -65,7 +63,6 @@ public final class EventStreamHub {
     private final List<Page> pages = new CopyOnWriteArrayList<>();
     private final KeyTotal keyTotal = new KeyTotal();
     private Moment moment;
-    private Map<String, String> values;
 
     private final long startedMillis = System.currentTimeMillis();
 
@@ -73,7 +70,6 @@ public final class EventStreamHub {
         this.timeline = timeline;
         this.traffic = traffic;
         this.moment = momentOf(poller.snapshot());
-        this.values = moment.values();
         poller.onSnapshot(this::onSnapshot);
         timeline.onEvent(event -> publish(new Message("timeline", event, null)));
     }
@@ -102,28 +98,13 @@ public final class EventStreamHub {
 
     private void refresh(ClusterSnapshot snapshot, ChartSeries.@Nullable Sample sample) {
         moment = momentOf(snapshot);
-        Map<String, String> current = moment.values();
-        Map<String, String> changes = new TreeMap<>(current);
-        changes.entrySet().removeAll(values.entrySet());
-
-        values = current;
         Map<String, Object> delta = new LinkedHashMap<>();
-        delta.put("values", changes);
+        delta.put("page", moment.cluster().page());
         if (sample != null) {
             delta.put("sample", sample);
             delta.put("marks", charts.marks());
         }
         publish(new Message("delta", delta, moment));
-    }
-
-    /** Returns the whole state, without fragments. */
-    @GetMapping("/events/state")
-    public synchronized Map<String, Object> state() {
-        return Map.of(
-                "values", values,
-                "samples", charts.samples(),
-                "marks", charts.marks(),
-                "timeline", timeline.newestFirst());
     }
 
     /** Returns the whole state with all fragments. A page polls this if its stream fails. */
@@ -133,7 +114,14 @@ public final class EventStreamHub {
     }
 
     private synchronized Message wholeState() {
-        return new Message("snapshot", state(), moment);
+        Map<String, Object> state =
+                Map.of(
+                        "page", moment.cluster().page(),
+                        "started", Long.toString(startedMillis),
+                        "samples", charts.samples(),
+                        "marks", charts.marks(),
+                        "timeline", timeline.newestFirst());
+        return new Message("snapshot", state, moment);
     }
 
     private static JsonNode withFragments(Object body, Map<String, String> fragments) {
@@ -154,13 +142,8 @@ public final class EventStreamHub {
         pages.forEach(page -> page.tell(message));
     }
 
-    @GetMapping(path = "/events", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
-    SseEmitter connect() {
-        return connect(null);
-    }
-
-    /** Opens a stream; without a view, its messages have no fragments. */
-    public synchronized SseEmitter connect(@Nullable PageView view) {
+    /** Opens the stream of a page. */
+    public synchronized SseEmitter connect(PageView view) {
         if (pages.size() >= MAX_PAGES) {
             throw new ResponseStatusException(
                     HttpStatus.SERVICE_UNAVAILABLE,
@@ -190,10 +173,10 @@ public final class EventStreamHub {
         private final BlockingQueue<Message> queue = new ArrayBlockingQueue<>(MAX_QUEUED_EVENTS);
         private final Thread sender =
                 Thread.ofPlatform().daemon().name("event-stream").unstarted(this::send);
-        private final @Nullable PageView view;
+        private final PageView view;
         private final Map<String, String> sentFragments = new HashMap<>();
 
-        Page(@Nullable PageView view) {
+        Page(PageView view) {
             this.view = view;
             emitter.onCompletion(this::forget);
             emitter.onError(error -> forget());
@@ -234,7 +217,7 @@ public final class EventStreamHub {
          * together.
          */
         private Object bodyOf(Message message) {
-            if (view == null || message.moment == null) {
+            if (message.moment == null) {
                 return message.body;
             }
             if (message.name.equals("delta")

@@ -1,7 +1,6 @@
 package dev.minidynamo.dashboard.live;
 
 import org.springframework.util.ReflectionUtils;
-import org.springframework.web.servlet.ModelAndView;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
@@ -23,11 +22,6 @@ import java.util.Map;
  *     component of this record is a variable of the template
  */
 public record Fragment(String template, String id, Record model) {
-
-    /** Returns the view with which a route serves this fragment alone. */
-    public ModelAndView view() {
-        return new ModelAndView(template + " :: " + id, variablesOf(List.of(this)));
-    }
 
     /** Returns the variables with which a template shows these fragments. */
     public static Map<String, Object> variablesOf(List<Fragment> fragments) {

@@ -4,7 +4,6 @@ import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.EventTimeline;
 
 import java.util.List;
-import java.util.Map;
 
 /**
  * What the open pages show at one time. A page renders all its parts from one moment.
@@ -21,14 +20,4 @@ public record Moment(
         List<EventTimeline.Event> events,
         long totalKeys,
         boolean empty,
-        long startedMillis) {
-
-    /** Returns the field {@code values} of the event stream. */
-    Map<String, String> values() {
-        Map<String, String> values = LivePageTexts.of(cluster);
-        values.putAll(LivePageTexts.of(traffic));
-        values.put("started", Long.toString(startedMillis));
-        values.put("store.empty", LivePageTexts.flag(empty));
-        return values;
-    }
-}
+        long startedMillis) {}

@@ -8,26 +8,19 @@ import dev.minidynamo.dashboard.cluster.NodeRoom;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.lag.NodeLag;
 import dev.minidynamo.store.antientropy.AntiEntropyStatus;
-import dev.minidynamo.store.hints.HintStatus;
 import dev.minidynamo.store.storage.StoreStatus;
 
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The figures of a node, from its last report.
  *
  * @param stale whether the node does not answer
- * @param state its condition, with all that is known about it
- * @param hintCount the number of hints that it keeps; empty if there are none
  */
-public record NodeFigures(
-        String node, boolean stale, String state, String hintCount, Map<Figure, String> texts) {
+public record NodeFigures(String node, boolean stale, Map<Figure, String> texts) {
 
-    /** The kinds of figures. Each one with a label is a row of the table. */
+    /** The kinds of figures. Each one is a row of the table. */
     public enum Figure {
         KEYS("keys", "Keys", "keys with a value on this node"),
         TOMBSTONES("tombstones", "Tombstones", "markers of deleted keys"),
@@ -49,11 +42,9 @@ public record NodeFigures(
         LACKING("divergence", "Keys it lacks", "keys whose last write this node lacks"),
         CLOCK("clock", "Clock", "difference from the clocks of the other nodes"),
         UPTIME("uptime", "Uptime", "time since the process started"),
-        VERSION("version", "Version", "version of the program, and the commit of its build"),
-        HINTS("hints", "", ""),
-        LOG("log", "", "");
+        VERSION("version", "Version", "version of the program, and the commit of its build");
 
-        /** Its name in the JSON of the event stream. */
+        /** Its name in the attribute {@code data-figure} of its cells. */
         public final String key;
 
         public final String label;
@@ -63,10 +54,6 @@ public record NodeFigures(
             this.key = key;
             this.label = label;
             this.explanation = explanation;
-        }
-
-        public static List<Figure> rows() {
-            return Stream.of(values()).filter(figure -> !figure.label.isEmpty()).toList();
         }
     }
 
@@ -78,17 +65,7 @@ public record NodeFigures(
                     figure,
                     reportedAt > 0 ? text(figure, snapshot, node, reportedAt) : DisplayFormat.NONE);
         }
-        long hints =
-                node.report().hints().count()
-                        - node.report().hints().targets().stream()
-                                .mapToLong(HintStatus.Target::hidden)
-                                .sum();
-        return new NodeFigures(
-                node.id(),
-                !node.answering(),
-                new NodeRemarks(snapshot, node).state(),
-                hints == 0 ? "" : DisplayFormat.number(hints),
-                texts);
+        return new NodeFigures(node.id(), !node.answering(), texts);
     }
 
     public String text(Figure figure) {
@@ -115,11 +92,6 @@ public record NodeFigures(
             case CLOCK -> DisplayFormat.signedMillis(report.clock().offsetMillis());
             case UPTIME -> DisplayFormat.duration(now - report.startedMillis());
             case VERSION -> NodeRemarks.version(report);
-            case HINTS -> hints(report.hints());
-            case LOG ->
-                    DisplayFormat.bytes(store.log().bytes())
-                            + " in "
-                            + DisplayFormat.count(store.log().segments(), "segment");
         };
     }
 
@@ -135,16 +107,6 @@ public record NodeFigures(
     private static boolean hasLoadedSnapshot(ClusterSnapshot snapshot, NodeSnapshot node) {
         LocalCopiesReport copies = snapshot.copies().of(node.view().id()).report();
         return copies != null && copies.start().snapshotKeys() != null;
-    }
-
-    private static String hints(HintStatus hints) {
-        String waiting =
-                hints.targets().stream()
-                        .filter(target -> target.clientKeys() > 0)
-                        .map(target ->
-                                target.target() + ": " + DisplayFormat.number(target.clientKeys()))
-                        .collect(Collectors.joining(", "));
-        return (waiting.isEmpty() ? "none" : waiting) + (hints.paused() ? "; delivery paused" : "");
     }
 
     private static String antiEntropy(AntiEntropyStatus status, long now) {

@@ -1,12 +1,10 @@
 package dev.minidynamo.dashboard.live;
 
-import dev.minidynamo.api.LocalCopiesReport;
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.dashboard.copies.LatestNodeCopiesReport;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ring.Ring;
 
@@ -33,11 +31,6 @@ record NodeRemarks(ClusterSnapshot snapshot, NodeSnapshot node) {
         return node.healthy() || (!remark.isEmpty() && remark.equals(transferProgress()))
                 ? remark
                 : joined(ageOfCondition(), remark);
-    }
-
-    /** Returns the state of a node with all that is known about it. */
-    String state() {
-        return joined(snapshot.wordFor(node) + " " + ageOfCondition(), remark(), received());
     }
 
     private static String joined(String... parts) {
@@ -77,15 +70,6 @@ record NodeRemarks(ClusterSnapshot snapshot, NodeSnapshot node) {
 
     static String version(NodeReport node) {
         return Objects.toString(node.build(), "unknown");
-    }
-
-    /** Returns how many hints a node has received since it started, if any. */
-    private String received() {
-        LatestNodeCopiesReport copies = snapshot.copies().of(node.view().id());
-        LocalCopiesReport report = copies.report();
-        return report == null || !copies.isCurrent() || report.hintsReceived() == 0
-                ? ""
-                : "got " + DisplayFormat.count(report.hintsReceived(), "hint");
     }
 
     /**

@@ -160,7 +160,6 @@ public final class TrafficGenerator {
                 ? TrafficView.NEVER_ON
                 : new TrafficView(
                         last.on,
-                        last.counts(),
                         DisplayFormat.number(last.succeeded.get()),
                         DisplayFormat.number(last.failed.get()),
                         last.state(),
@@ -185,11 +184,6 @@ public final class TrafficGenerator {
                 Thread.ofPlatform().daemon().name("traffic").unstarted(this::go);
         private volatile String failure = "";
         private volatile boolean on = true;
-
-        String counts() {
-            String good = DisplayFormat.number(succeeded.get());
-            return good + " succeeded, " + DisplayFormat.number(failed.get()) + " failed";
-        }
 
         /**
          * Returns "ok", "failing" or "recovered". The traffic has recovered once every key with a

@@ -3,12 +3,11 @@ package dev.minidynamo.dashboard.live;
 /**
  * The switch <i>Traffic</i>, and the counts of its last run.
  *
- * @param counts a text such as "12 succeeded, 0 failed"; empty before the first run
  * @param state decides the colour of the failures
  * @param failure the reason for the last failure, or an empty text
  */
 public record TrafficView(
-        boolean on, String counts, String succeeded, String failed, String state, String failure) {
+        boolean on, String succeeded, String failed, String state, String failure) {
 
-    static final TrafficView NEVER_ON = new TrafficView(false, "", "0", "0", "ok", "");
+    static final TrafficView NEVER_ON = new TrafficView(false, "0", "0", "ok", "");
 }

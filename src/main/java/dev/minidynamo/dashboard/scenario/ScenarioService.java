@@ -94,7 +94,7 @@ public final class ScenarioService {
     }
 
     /** Returns the last run of a scenario, or the list if it has not run or does not exist. */
-    public synchronized ScenarioPanel panelOf(String name) {
+    private ScenarioPanel panelOf(String name) {
         List<ScenarioPanel.Item> items = all().stream().map(ScenarioPanel.Item::of).toList();
         ScenarioPanel.Item shown =
                 items.stream()

@@ -22,7 +22,7 @@ import dev.minidynamo.dashboard.live.ChartSeries;
 import dev.minidynamo.dashboard.live.ClusterView;
 import dev.minidynamo.dashboard.live.HintsAndDiskColumn;
 import dev.minidynamo.dashboard.live.KeyCopiesTable;
-import dev.minidynamo.dashboard.live.LivePageTexts;
+import dev.minidynamo.dashboard.live.NodeFigures;
 import dev.minidynamo.process.NodeProcessView;
 import dev.minidynamo.process.ProcessState;
 import dev.minidynamo.process.ProcessSupervisor;
@@ -94,7 +94,7 @@ final class SimDashboard {
         ClusterSnapshot snapshot = sample();
         timeline.addEventsOf(snapshot);
         ChartSeries.Sample point = charts.add(snapshot);
-        Map<String, String> texts = LivePageTexts.of(ClusterView.of(snapshot, Map.of()));
+        ClusterView view = ClusterView.of(snapshot, Map.of());
         KeyCopiesTable table = KeyCopiesTable.of(snapshot, null, 0);
         KeyListing listing = count(snapshot);
         List<PageFrame.Column> columns = new ArrayList<>();
@@ -108,19 +108,19 @@ final class SimDashboard {
             columns.add(
                     new PageFrame.Column(
                             id,
-                            texts.get(id + ".word"),
-                            texts.get(id + ".detail"),
+                            view.head(id).word(),
+                            view.head(id).detail(),
                             cells,
                             column.hints().stream()
                                     .map(Object::toString)
                                     .collect(Collectors.joining(" ")),
-                            texts.get(id + ".divergence"),
+                            view.figures().get(columns.size()).text(NodeFigures.Figure.LACKING),
                             point.lackingUnknown().contains(id)
                                     ? "–"
                                     : DisplayFormat.number(point.lacking().get(id))));
         }
         return new PageFrame(
-                texts.get("health.headline"),
+                view.health().headline(),
                 columns,
                 timeline.newestFirst().stream()
                         .map(event -> event.node() + " " + event.text())

@@ -6,11 +6,13 @@ import static dev.minidynamo.dashboard.cluster.SampleSnapshots.healthy;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.hinted;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.snapshot;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.told;
+import static dev.minidynamo.dashboard.live.ClusterViewTest.figure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeCondition;
+import dev.minidynamo.dashboard.live.NodeFigures.Figure;
 import dev.minidynamo.store.NodeProblem;
 import dev.minidynamo.store.ring.Ring;
 
@@ -69,8 +71,8 @@ class ClusterHealthFactsTest {
                 .contains("writes refused (W=2) · n2 disk full")
                 .endsWith("needs 1 more node to serve all keys");
         assertThat(new ClusterHealthFacts(two).level()).isEqualTo("lost");
-        assertThat(LivePageTexts.of(ClusterView.of(two, Map.of())))
-                .containsEntry("n3.word", "disk full");
+        assertThat(ClusterView.of(two, Map.of()))
+                .returns("disk full", view -> view.head("n3").word());
     }
 
     @Test
@@ -164,15 +166,16 @@ class ClusterHealthFactsTest {
         assertThat(new ClusterHeadline(one).text())
                 .isEqualTo("n2 is out of memory for keys, but writes go on. n2 reports: Wait.");
         assertThat(sentence(two)).contains("new keys refused (W=2)").doesNotContain("can lose");
-        assertThat(LivePageTexts.of(ClusterView.of(two, Map.of())))
-                .containsEntry(
-                        "health.headline",
+        assertThat(ClusterView.of(two, Map.of()))
+                .returns(
                         "n2 and n3 are out of memory for keys, so new keys are refused. n2 reports:"
-                                + " Wait.")
-                .containsEntry("health.level", "lost")
-                .containsEntry("n2.expired", "6")
-                .containsEntry(
-                        "n2.memory", "10\u00a0B of\u00a010\u00a0B, 90\u00a0% deleted or expired");
+                                + " Wait.",
+                        view -> view.health().headline())
+                .returns("lost", view -> view.health().level())
+                .returns("6", figure("n2", Figure.EXPIRED))
+                .returns(
+                        "10\u00a0B of\u00a010\u00a0B, 90\u00a0% deleted or expired",
+                        figure("n2", Figure.MEMORY));
     }
 
     @Test

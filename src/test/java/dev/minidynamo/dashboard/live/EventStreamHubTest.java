@@ -91,17 +91,13 @@ class EventStreamHubTest {
     @RestController
     class PageWithFragment {
 
-        @GetMapping("/page/events")
+        @GetMapping("/events")
         SseEmitter events() {
             return hub.connect(moment -> Map.of("word", moment.cluster().head("n1").word()));
         }
     }
 
     private MvcResult connected() throws Exception {
-        return connected("/events");
-    }
-
-    private MvcResult connected(String path) throws Exception {
         Filter slow =
                 (request, response, chain) ->
                         chain.doFilter(
@@ -113,10 +109,10 @@ class EventStreamHubTest {
                                         return new Held(super.getOutputStream());
                                     }
                                 });
-        return MockMvcBuilders.standaloneSetup(hub, new PageWithFragment())
+        return MockMvcBuilders.standaloneSetup(new PageWithFragment())
                 .addFilters(slow)
                 .build()
-                .perform(get(path))
+                .perform(get("/events"))
                 .andExpect(request().asyncStarted())
                 .andReturn();
     }
@@ -141,7 +137,7 @@ class EventStreamHubTest {
 
     @Test
     void theWholeStateHasItsFragmentsEvenIfANewerUpdateIsWaiting() throws Exception {
-        MvcResult page = connected("/page/events");
+        MvcResult page = connected();
         await().until(() -> writing.getCount() == 0 || received(page).contains("event:snapshot"));
         for (int i = 0; i < EventStreamHub.MAX_QUEUED_EVENTS + 10; i++) {
             hub.showAction("n1", "action " + i);

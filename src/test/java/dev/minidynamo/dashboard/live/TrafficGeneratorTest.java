@@ -67,8 +67,8 @@ class TrafficGeneratorTest {
         nodes.close();
     }
 
-    private String value(String name) {
-        return LivePageTexts.of(traffic.view()).get("traffic." + name);
+    private String counts() {
+        return traffic.view().succeeded() + " succeeded, " + traffic.view().failed() + " failed";
     }
 
     private Set<String> keys(String method) {
@@ -81,12 +81,12 @@ class TrafficGeneratorTest {
 
     @Test
     void itEndsByItselfAndRemovesItsKeys() {
-        assertThat(value("on")).isEqualTo("false");
+        assertThat(traffic.view().on()).isFalse();
         traffic.start();
         await().until(() -> keys("DELETE").size() == 5);
 
-        assertThat(value("on")).isEqualTo("false");
-        assertThat(value("text")).isEqualTo("10 succeeded, 0 failed");
+        assertThat(traffic.view().on()).isFalse();
+        assertThat(counts()).isEqualTo("10 succeeded, 0 failed");
         assertThat(keys("DELETE")).isEqualTo(keys("PUT")).isEqualTo(keys("GET"));
         assertThat(nodes.all()).allSatisfy(node -> assertThat(node.asked).hasSizeGreaterThan(3));
     }
@@ -107,7 +107,7 @@ class TrafficGeneratorTest {
         traffic.start();
         await().until(() -> traffic.keyCount() == 0);
 
-        assertThat(value("text")).isEqualTo("10 succeeded, 0 failed");
+        assertThat(counts()).isEqualTo("10 succeeded, 0 failed");
     }
 
     @Test
@@ -119,8 +119,8 @@ class TrafficGeneratorTest {
         traffic.start();
         await().until(() -> n1.asked.size() > 3);
 
-        assertThat(value("text")).isEqualTo("0 succeeded, 5 failed");
-        assertThat(value("failure")).matches("Last failure: n\\d says: too few replicas");
+        assertThat(counts()).isEqualTo("0 succeeded, 5 failed");
+        assertThat(traffic.view().failure()).matches("Last failure: n\\d says: too few replicas");
         nodes.all().forEach(node -> node.refuses = false);
         await().until(n1.values::isEmpty);
     }
@@ -128,14 +128,14 @@ class TrafficGeneratorTest {
     @Test
     void failuresAreOverOnceTheirKeysSucceedAgain() {
         traffic = new TrafficGenerator(poller, http, 1_000, Duration.ofMillis(20));
-        assertThat(value("state")).isEqualTo("ok");
+        assertThat(traffic.view().state()).isEqualTo("ok");
         nodes.all().getFirst().refuses = true;
         traffic.start();
-        await().until(() -> value("state").equals("failing"));
+        await().until(() -> traffic.view().state().equals("failing"));
 
         nodes.all().getFirst().refuses = false;
-        await().until(() -> value("state").equals("recovered"));
-        assertThat(value("failed")).isNotEqualTo("0");
+        await().until(() -> traffic.view().state().equals("recovered"));
+        assertThat(traffic.view().failed()).isNotEqualTo("0");
         traffic.stopAndWait();
     }
 

@@ -70,10 +70,10 @@ class HttpRoutesFuzzIT {
                         .formatted(nodePort, agentPort));
         run("agent", "--node=n1", "--fault-injection=true", "--data-dir=" + folder.resolve("data"));
         run("console", "--listen=127.0.0.1:" + dashboardPort);
-        var state = new BadRequests.Request("GET", "/events/state", "", "");
+        var state = new BadRequests.Request("GET", "/keys", "", "");
         await().atMost(Duration.ofMinutes(2))
                 .ignoreExceptions()
-                .until(() -> send(dashboardPort, state).contains("\"health.level\":\"ok\""));
+                .until(() -> send(dashboardPort, state).contains("data-level=\"ok\""));
     }
 
     private static void run(String... command) {

@@ -415,8 +415,7 @@ final class BigScreenClaims {
     }
 
     private String page() {
-        return cluster.send("GET", cluster.dashboardUrl() + "/parts/big-screen?key=" + key, null)
-                .body();
+        return cluster.send("GET", cluster.dashboardUrl() + "/big-screen?key=" + key, null).body();
     }
 
     /** Returns the text in the last match of a pattern with one group. */

@@ -63,7 +63,7 @@ class ConsoleIT {
     private static boolean seesAll(RunningProgram console) {
         assertThat(console.isAlive()).isTrue();
         try {
-            return cluster.send("GET", url + "/events/state", null)
+            return cluster.send("GET", url + "/events/state?page=live", null)
                     .body()
                     .contains("3 of 3 nodes up");
         } catch (java.io.UncheckedIOException notYet) {

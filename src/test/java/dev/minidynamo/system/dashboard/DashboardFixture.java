@@ -57,6 +57,6 @@ abstract class DashboardFixture {
     }
 
     static String state() {
-        return cluster.send("GET", cluster.dashboardUrl() + "/events/state", null).body();
+        return cluster.send("GET", cluster.dashboardUrl() + "/events/state?page=live", null).body();
     }
 }

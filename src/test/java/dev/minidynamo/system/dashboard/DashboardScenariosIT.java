@@ -85,9 +85,7 @@ class DashboardScenariosIT extends DashboardFixture {
     void aScenarioPassesAndLeadsToItsReplay(String name, String sentence) throws IOException {
         runByCommand(name);
 
-        String report =
-                cluster.send("GET", cluster.dashboardUrl() + "/parts/scenario/" + name, null)
-                        .body();
+        String report = new PageHtml(cluster, "/?scenario=" + name).select("#scenarios").html();
         Matcher link = Pattern.compile("href=\"replay(\\?from=\\d+)&amp;(to=\\d+)").matcher(report);
         assertThat(link.find()).as(report).isTrue();
         assertThat(ReplayReader.steps(cluster, link.group(1) + "&" + link.group(2)))

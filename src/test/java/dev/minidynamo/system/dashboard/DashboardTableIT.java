@@ -318,15 +318,16 @@ class DashboardTableIT extends DashboardFixture {
         assertThat(cluster.get("n2", "cart/eve")).isEqualTo("milk, bread");
     }
 
+    private static String lackingKeys(String node) {
+        return new PageHtml(cluster, "/").select("[data-figure='" + node + ".divergence']").text();
+    }
+
     @Test
     void watchingRepairsNothing() {
         // A node that has just restarted compares its copies, even without anti-entropy.
         cluster.await(
                 "all nodes have caught up",
-                () ->
-                        cluster.ids().stream()
-                                .map(id -> id + ".divergence\":\"0\"")
-                                .allMatch(state()::contains));
+                () -> cluster.ids().stream().map(id -> lackingKeys(id)).allMatch("0"::equals));
         for (String node : cluster.ids()) {
             order(node, "anti-entropy", "{\"enabled\":false,\"seconds\":120}");
         }
@@ -345,7 +346,7 @@ class DashboardTableIT extends DashboardFixture {
         seen(page.cell("watched", "n2").locator(".note")).hasText("old");
         seen(page.cell("watched", "n3")).hasText("missing");
         assertThat(repairs()).isEqualTo(before);
-        eventually(() -> assertThat(state()).contains("\"n3.divergence\":\"at least 1\""));
+        eventually(() -> assertThat(lackingKeys("n3")).isEqualTo("at least 1"));
         post("/control/heal");
         seen(page.cell("watched", "n3")).hasText("new by anti-entropy");
     }

@@ -288,7 +288,7 @@ class DemoIT {
                 .pollInSameThread()
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() -> succeededRequests() >= before + REQUESTS_WHILE_SPEAKING);
-        String table = cluster.send("GET", cluster.dashboardUrl() + "/parts/live", null).body();
+        String table = new PageHtml(cluster, "/").select("#copies").html();
         assertThat(table).contains("traffic/tea").doesNotContain("expired", "deleted");
     }
 

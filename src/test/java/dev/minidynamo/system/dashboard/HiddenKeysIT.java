@@ -87,7 +87,9 @@ class HiddenKeysIT {
             assertThat(awaitPage(cluster, path, "key=seat"))
                     .doesNotContain("ballot of", "proposal of", "%FF", "more key", "about 3");
         }
-        assertThat(awaitPage(cluster, "/hints?keeper=n1&target=n3", "Ann"))
+        PageHtml hints = new PageHtml(cluster, "/?keeper=n1&target=n3");
+        hints.says("#hints-result", "Ann");
+        assertThat(hints.select("#hints-result").html())
                 .containsOnlyOnce("<a ")
                 .doesNotContain("ballot", "proposal", "expired", "deleted");
     }

@@ -77,8 +77,14 @@ class KeysLiveIT extends DashboardFixture {
     /** Returns the time of the count that the dashboard gives to a page with this list. */
     private static String countedAt(String query) {
         String list =
-                cluster.send("GET", cluster.dashboardUrl() + "/keys/list?" + query, null).body();
-        return Pattern.compile("data-moment=\"\\d+\"")
+                cluster.send(
+                                "GET",
+                                cluster.dashboardUrl()
+                                        + "/events/state?page=keys&list=true&"
+                                        + query,
+                                null)
+                        .body();
+        return Pattern.compile("data-moment=\\W+\\d+")
                 .matcher(list)
                 .results()
                 .findFirst()

@@ -70,7 +70,7 @@ class ReplayOfMachinesIT {
     }
 
     private static void awaitShown(String text) {
-        String url = cluster.dashboardUrl() + "/events/state";
+        String url = cluster.dashboardUrl() + "/events/state?page=live";
         cluster.await(
                 "the dashboard shows " + text,
                 () -> {

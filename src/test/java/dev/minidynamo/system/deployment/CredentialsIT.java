@@ -96,7 +96,7 @@ class CredentialsIT {
         run(set, "console", "--listen=127.0.0.1:" + dashboard);
         await().atMost(Duration.ofMinutes(2))
                 .ignoreExceptions()
-                .until(() -> get(dashboard, "/events/state").contains("1 of 1 node"));
+                .until(() -> get(dashboard, "/events/state?page=live").contains("1 of 1 node"));
 
         Set<String> ofNode = routes(node);
         assertThat(ofNode).contains("PUT /kv/x", "POST /internal/get", "GET /actuator/env");

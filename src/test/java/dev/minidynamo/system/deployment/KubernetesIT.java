@@ -198,7 +198,10 @@ class KubernetesIT {
     }
 
     private String state() throws UncheckedIOException {
-        return requests.send("GET", "http://127.0.0.1:" + ports.getLast() + "/events/state", null)
+        return requests.send(
+                        "GET",
+                        "http://127.0.0.1:" + ports.getLast() + "/events/state?page=live",
+                        null)
                 .body();
     }
 

@@ -42,7 +42,10 @@ class OtherPortsIT {
         cluster.await(
                 "four nodes are up",
                 () ->
-                        cluster.send("GET", cluster.dashboardUrl() + "/events/state", null)
+                        cluster.send(
+                                        "GET",
+                                        cluster.dashboardUrl() + "/events/state?page=live",
+                                        null)
                                 .body()
                                 .contains("4 of 4 nodes up"));
     }

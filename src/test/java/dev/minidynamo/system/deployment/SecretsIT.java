@@ -37,12 +37,11 @@ class SecretsIT {
     private static final List<String> PARTS =
             List.of(
                     "/",
-                    "/parts/ring",
                     "/parts/figures",
-                    "/events/state",
+                    "/events/state?page=live",
                     "/keys",
                     "/keys?key=k",
-                    "/lookup?key=k");
+                    "/?key=k");
 
     private static RealCluster guarded;
 

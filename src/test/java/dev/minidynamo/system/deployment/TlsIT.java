@@ -103,7 +103,9 @@ class TlsIT {
                                         NodeReport.class));
                     }
                     assertThat(check.missing(ring.members().config().ids(), reports)).isEmpty();
-                    assertThat(send(stranger, "GET", dashboard() + "/events/state").body())
+                    assertThat(
+                                    send(stranger, "GET", dashboard() + "/events/state?page=live")
+                                            .body())
                             .contains("%1$d of %1$d nodes up".formatted(reports.size()));
                 });
     }

@@ -100,24 +100,6 @@ class KeysPageController {
         }
     }
 
-    /** Returns the list, with a count that all visitors share. */
-    @GetMapping("/keys/list")
-    ModelAndView list() {
-        Moment moment = frame.moment();
-        KeysAddress address = frame.address();
-        KeyListView list =
-                views.list(address, () -> lists.sharedCount(address, moment.snapshot()), moment);
-        return frame.view("parts/key-list :: key-list", moment).addObject("list", list);
-    }
-
-    /** Renders the replicas of the selected key. */
-    @GetMapping("/keys/copies")
-    ModelAndView copies(@RequestParam(required = false) @Nullable String seen) {
-        Moment moment = frame.moment();
-        return frame.view("parts/keys", moment)
-                .addObject("copies", copiesOf(frame.address().key(), seen, moment));
-    }
-
     /** Hides the result of an import or a deletion, for all visitors. */
     @PostMapping("/keys/dismiss")
     @ResponseStatus(HttpStatus.NO_CONTENT)
@@ -282,7 +264,7 @@ class KeysPageController {
         }
         EncodedKey key = address.key();
         String seen = stored == null ? null : stored.versions();
-        KeyCopiesView copies = copiesOf(key, seen, moment);
+        KeyCopiesView copies = key == null ? null : views.copies(key, seen, moment);
         ModelAndView page =
                 frame.view("keys", moment)
                         .addObject("address", list.address())
@@ -306,11 +288,6 @@ class KeysPageController {
 
     private KeyListView count(KeysAddress address, Moment moment) {
         return views.list(address, () -> lists.count(address, moment.snapshot()), moment);
-    }
-
-    private @Nullable KeyCopiesView copiesOf(
-            @Nullable EncodedKey key, @Nullable String seen, Moment moment) {
-        return key == null ? null : views.copies(key, seen, moment);
     }
 
     @ExceptionHandler

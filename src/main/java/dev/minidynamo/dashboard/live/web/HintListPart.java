@@ -9,9 +9,7 @@ import dev.minidynamo.dashboard.live.ValueLabel;
 import dev.minidynamo.store.model.Key;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Controller;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.servlet.ModelAndView;
+import org.springframework.stereotype.Component;
 
 import java.io.IOException;
 import java.util.Comparator;
@@ -20,7 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** The list of the hints that one node keeps for another. */
-@Controller
+@Component
 class HintListPart {
 
     /** A page of the hints that the node {@code keeper} keeps for the node {@code target}. */
@@ -67,11 +65,6 @@ class HintListPart {
 
     HintListPart(ConsoleService console) {
         this.console = console;
-    }
-
-    @GetMapping("/hints")
-    ModelAndView show(Query query) {
-        return now(query).view();
     }
 
     /** Asks the node, and waits for its answer. */

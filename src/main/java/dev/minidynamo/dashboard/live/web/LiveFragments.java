@@ -164,10 +164,6 @@ class LiveFragments {
         return KeyCopiesTable.of(sample, rows, ofOtherRun ? null : chosen, moment.totalKeys());
     }
 
-    List<Fragment> at(Moment moment, ConsoleTarget target) {
-        return at(moment, target, new LivePageQuery(null, null));
-    }
-
     List<Fragment> at(Moment moment, ConsoleTarget target, LivePageQuery query) {
         ScenarioPanel panel = scenarios.panel(query.scenario());
         ScenarioStory story = panel == null ? null : panel.story();
@@ -229,7 +225,9 @@ class LiveFragments {
                                 "parts/nodes",
                                 "node-figures",
                                 new Figures(
-                                        cluster.figures(), NodeFigures.Figure.rows(), addresses)),
+                                        cluster.figures(),
+                                        List.of(NodeFigures.Figure.values()),
+                                        addresses)),
                         new Fragment("parts/nodes", "node-apis", new Apis(addresses)),
                         new Fragment(
                                 "parts/links", "links", new Links(cluster.links(), ring, readOnly)),

@@ -1,19 +1,15 @@
 package dev.minidynamo.dashboard.live.web;
 
-import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.console.ConsoleService;
 import dev.minidynamo.dashboard.console.ConsoleTarget;
-import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.dashboard.live.Fragment;
 import dev.minidynamo.dashboard.live.KeyVersions;
 import dev.minidynamo.dashboard.live.Moment;
 import dev.minidynamo.dashboard.live.RingGeometry;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Controller;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.servlet.ModelAndView;
+import org.springframework.stereotype.Component;
 
 import java.io.IOException;
 import java.util.Optional;
@@ -24,7 +20,7 @@ import java.util.function.Function;
  * from the latest snapshot. If it lacks the copy of a node, as it does for a node of an older
  * release, one node is asked to collect the versions from the others.
  */
-@Controller
+@Component
 class LookupPart {
 
     private static final DisplayFormat WORDS = new DisplayFormat();
@@ -39,27 +35,12 @@ class LookupPart {
             RingGeometry ring,
             DisplayFormat words) {}
 
-    private final ClusterPoller poller;
-    private final EventStreamHub hub;
     private final ConsoleService console;
     private final RecentAnswers<KeyVersions, KeyVersions> collected =
             new RecentAnswers<>(this::collect);
 
-    LookupPart(ClusterPoller poller, EventStreamHub hub, ConsoleService console) {
-        this.poller = poller;
-        this.hub = hub;
+    LookupPart(ConsoleService console) {
         this.console = console;
-    }
-
-    @GetMapping("/lookup")
-    ModelAndView show(ConsoleTarget target) {
-        try {
-            poller.choose(target.encodedKey().key());
-            poller.look();
-        } catch (IllegalArgumentException noKey) {
-            // The fragment says what is wrong with the key.
-        }
-        return now(hub.moment(), target).view();
     }
 
     /** Returns the fragment with the versions. Blocks if a node has to be asked for them. */

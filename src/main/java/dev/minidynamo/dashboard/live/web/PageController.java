@@ -100,18 +100,6 @@ class PageController {
         };
     }
 
-    @GetMapping("/parts/live")
-    ModelAndView table(ConsoleTarget target) {
-        return new ModelAndView(
-                "parts/live", Fragment.variablesOf(fragments.at(hub.moment(), target)));
-    }
-
-    @GetMapping("/parts/ring")
-    ModelAndView ring(ConsoleTarget target) {
-        return new ModelAndView(
-                "parts/ring :: ring", Fragment.variablesOf(fragments.at(hub.moment(), target)));
-    }
-
     @GetMapping("/parts/figures")
     ModelAndView figures() {
         return new ModelAndView("parts/charts :: figures", "samples", hub.samples());

@@ -3,20 +3,14 @@ package dev.minidynamo.dashboard.live.web;
 import dev.minidynamo.dashboard.live.Fragment;
 import dev.minidynamo.dashboard.scenario.ScenarioExchange;
 import dev.minidynamo.dashboard.scenario.ScenarioPanel;
-import dev.minidynamo.dashboard.scenario.ScenarioService;
 import dev.minidynamo.dashboard.scenario.ScenarioStory;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Controller;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.servlet.ModelAndView;
 
 import java.util.List;
 
 /** The list of scenarios, or the run of one. */
-@Controller
-class ScenarioPart {
+final class ScenarioPart {
 
     /** {@code panel} is null if the page shows no scenario. */
     record Scenarios(@Nullable ScenarioPanel panel) {}
@@ -25,16 +19,7 @@ class ScenarioPart {
 
     record Leftover(String leftoverNode) {}
 
-    private final ScenarioService scenarios;
-
-    ScenarioPart(ScenarioService scenarios) {
-        this.scenarios = scenarios;
-    }
-
-    @GetMapping("/parts/scenario/{name}")
-    ModelAndView show(@PathVariable String name) {
-        return of(scenarios.panelOf(name)).view();
-    }
+    private ScenarioPart() {}
 
     static Fragment exchanges(@Nullable ScenarioStory story) {
         return new Fragment(

@@ -43,7 +43,7 @@ class LiveHtmlTest extends AbstractDashboardTest {
     @Autowired private FragmentRenderer renderer;
 
     private static Moment moment(ClusterSnapshot sample, EventTimeline.Event... events) {
-        TrafficView traffic = new TrafficView(true, "", "92", "3", "failing", "n1 refused");
+        TrafficView traffic = new TrafficView(true, "92", "3", "failing", "n1 refused");
         return new Moment(
                 sample, ClusterView.of(sample, Map.of()), traffic, List.of(events), 0, false, NOW);
     }
@@ -52,7 +52,14 @@ class LiveHtmlTest extends AbstractDashboardTest {
         Moment moment = moment(sample, events);
 
         String html =
-                String.join("", renderer.render(fragments.at(moment, ConsoleTarget.NONE)).values());
+                String.join(
+                        "",
+                        renderer.render(
+                                        fragments.at(
+                                                moment,
+                                                ConsoleTarget.NONE,
+                                                new LivePageQuery(null, null)))
+                                .values());
         // An HTML parser would drop the fragments that are table rows without a table.
         return Jsoup.parse(html, Parser.xmlParser());
     }
@@ -287,13 +294,18 @@ class LiveHtmlTest extends AbstractDashboardTest {
     @Test
     void anEmptyTableOffersTrafficUntilItIsOn() {
         ClusterSnapshot empty = SampleSnapshots.healthy(3);
-        TrafficView off = new TrafficView(false, "", "0", "0", "ok", "");
+        TrafficView off = new TrafficView(false, "0", "0", "ok", "");
         Moment moment =
                 new Moment(empty, ClusterView.of(empty, Map.of()), off, List.of(), 0, true, NOW);
 
         Document copies =
                 Jsoup.parse(
-                        renderer.render(fragments.at(moment, ConsoleTarget.NONE)).get("copies"),
+                        renderer.render(
+                                        fragments.at(
+                                                moment,
+                                                ConsoleTarget.NONE,
+                                                new LivePageQuery(null, null)))
+                                .get("copies"),
                         Parser.xmlParser());
 
         assertThat(
