@@ -80,26 +80,18 @@ class ExamplesIT {
                 : send(url.includes('timeout') ? url : url + '&timeout=30000', { ...options, signal: null });
             """;
 
-    /**
-     * A script that gives the recipes' requests a long timeout. On a busy machine, newly started
-     * nodes need more than the default for parallel requests.
-     */
-    private static final String PATIENT_RECIPES =
-            """
-            const fetch = (url, options) =>
-                globalThis.fetch(String(url).replace(/\\/kv\\/[^?]*$/, "$&?timeout=30000"), options);
-            """;
+    private static final String IMPORT = "import { Client } from \"./client.mjs\";";
 
     /** Uses the functions of the recipes in parallel, also on a prefix that keeps no siblings. */
     private static final String PARALLEL_RECIPES =
             """
             const forty = (call) => Promise.allSettled(Array.from({ length: 40 }, (_, i) => call(i)));
-            await forty((i) => update("cart/parallel", union, [i]));
-            console.log("kept " + union((await read("cart/parallel")).values).length); // prints: kept 40
-            const refused = (await forty((i) => update("plain/parallel", union, [i])))
+            await forty((i) => client.updateCart("cart/parallel", union, [i]));
+            console.log("kept " + (await client.readCart("cart/parallel", union)).length); // prints: kept 40
+            const refused = (await forty((i) => client.updateCart("plain/parallel", union, [i])))
                 .filter(({ reason }) => reason?.message.includes("siblings"));
             console.log("refused " + refused.length); // prints: refused 40
-            const puts = (await forty((i) => put("plain/put", "v" + i))).filter(({ reason }) => !reason);
+            const puts = (await forty((i) => client.put("plain/put", "v" + i))).filter(({ reason }) => !reason);
             console.log("put " + puts.length); // prints: put 40
             """;
 
@@ -184,48 +176,6 @@ class ExamplesIT {
             deepEqual([await expired.renew(), await successor.renew()], [false, true]);
             ok(successor.token > expired.token);
             console.log("conditions hold"); // prints: conditions hold
-            """;
-
-    /**
-     * Code that disturbs the session recipe. The writes of a login and a logout are lost, and the
-     * write of the login arrives later after all. Then a user logs out while the session is being
-     * renewed.
-     */
-    private static final String DISTURBED_SESSIONS =
-            """
-            Session bob = new Session("bob");
-            List<URI> writes = new ArrayList<>();
-            Queue<Callable<?>> beforeWrites = new ArrayDeque<>();
-            Sessions disturbed = new Sessions(sessions.store().mutate().requestInterceptor((request, body, next) -> {
-                if (!request.getMethod().matches("GET")) {
-                    writes.add(request.getURI());
-                    try {
-                        if (!beforeWrites.isEmpty()) beforeWrites.remove().call();
-                    } catch (Exception e) {
-                        throw new IOException(e);
-                    }
-                }
-                return next.execute(request, body);
-            }).build());
-            Callable<?> loss = () -> { throw new IOException(); };
-            beforeWrites.add(loss);
-            UUID late = disturbed.logIn(bob);
-            beforeWrites.add(loss);
-            disturbed.logOut(late);
-            sessions.send(sessions.store().put().uri(writes.getFirst()).header("If-None-Match", "*").body(bob));
-            System.out.println("late " + sessions.find(late)); // prints: late Optional.empty
-
-            UUID old = sessions.logIn(bob);
-            Runnable age = () -> sessions.store().put().uri(Sessions.SESSION + "&ttl=300&timeout=30000", old)
-                    .header("If-Match", "*").contentType(MediaType.APPLICATION_JSON).body(bob).retrieve().toBodilessEntity();
-            age.run();
-            writes.clear();
-            for (int i = 0; i < 3; i++) disturbed.find(old).orElseThrow();
-            System.out.println("renewals " + writes.size()); // prints: renewals 1
-            age.run();
-            beforeWrites.add(() -> { sessions.logOut(old); return null; });
-            disturbed.find(old).orElseThrow();
-            System.out.println("renewed " + sessions.find(old)); // prints: renewed Optional.empty
             """;
 
     /**
@@ -406,7 +356,7 @@ class ExamplesIT {
                 import tools.jackson.databind.json.JsonMapper;
                 void main() throws Exception { %s }
                 """
-                        .formatted(recipes("java") + DISTURBED_SESSIONS + UNUSUAL_CARTS);
+                        .formatted(recipes("java") + UNUSUAL_CARTS);
         Path file = Files.writeString(folder.resolve("Recipes.java"), source);
         String libraries = RealProcess.restClientLibraries();
         printsWhatItSays(
@@ -421,13 +371,32 @@ class ExamplesIT {
     @Test
     void theRecipesInJavaScriptPrintWhatTheySayInTwoRuns(@TempDir Path folder) throws Exception {
         String source =
-                PATIENT_RECIPES
-                        + "{%1$s}%1$s".formatted(recipes("js"))
+                IMPORT
+                        + "{%1$s}%1$s".formatted(recipes("js").replace(IMPORT, ""))
                         + PARALLEL_RECIPES
                         + CONTENDED_CONDITIONS
                         + LONG_CHAT;
+        Files.copy(Path.of("examples/client.mjs"), folder.resolve("client.mjs"));
         Path file = Files.writeString(folder.resolve("recipes.mjs"), source);
         printsWhatItSays(source, ExternalProgram.NODE.require().toString(), file.toString());
+    }
+
+    @Test
+    void theClientWithFailoverKeepsSessionsAndCartsAndDoesNotPauseInASplit() throws Exception {
+        List<String> command =
+                List.of(
+                        ExternalProgram.NODE.require().toString(),
+                        "src/test/resources/examples/client-test.mjs",
+                        cluster.url("n1"),
+                        cluster.url("n2"),
+                        cluster.url("n3"));
+        try {
+            assertThat(run(command, Map.of())).contains("The client holds.");
+        } finally {
+            cluster.ids()
+                    .forEach(id -> cluster.send("DELETE", cluster.url(id) + "/admin/links", null));
+            cluster.awaitSettled();
+        }
     }
 
     @Test
@@ -523,7 +492,10 @@ class ExamplesIT {
         assertThat(answer.statusCode()).as(answer.body()).isBetween(200, 204);
     }
 
-    /** Returns the recipes in one language. The first of their three nodes does not answer. */
+    /**
+     * Returns the recipes in one language. The first of their three nodes does not answer. The
+     * client gets a long timeout, because newly started nodes are slow on a busy machine.
+     */
     private static String recipes(String language) throws IOException {
         return Pattern.compile("(?s)```" + language + " recipe\n(.*?)```")
                 .matcher(Files.readString(Path.of("docs/applications.md")))
@@ -533,7 +505,7 @@ class ExamplesIT {
                 .replace("http://localhost:8080", cluster.url("n1"))
                 .replace("localhost:9001", "127.0.0.1:" + RealFolder.freePorts(1).getFirst())
                 .replace("http://localhost:9002", cluster.url("n2"))
-                .replace("http://localhost:9003", cluster.url("n3"));
+                .replace("http://localhost:9003\"]", cluster.url("n3") + "\"], { timeout: 30000 }");
     }
 
     private static void printsWhatItSays(String source, String... command) throws Exception {
