@@ -126,6 +126,17 @@ class ArchitectureTest {
     }
 
     @Test
+    void theCommandsUseNothingOfTheDashboard() {
+        check(
+                noClasses()
+                        .that()
+                        .resideInAnyPackage(PackageRules.packages(List.of("cli")))
+                        .should()
+                        .dependOnClassesThat()
+                        .resideInAnyPackage(PackageRules.packages(List.of("dashboard"))));
+    }
+
+    @Test
     void aCommandStartsAServerOnlyThroughItsProgram() {
         check(
                 noClasses()

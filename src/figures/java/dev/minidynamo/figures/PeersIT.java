@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -280,7 +281,8 @@ class PeersIT {
                                                                                         .UTF_8))))
                                 .collect(Collectors.joining(",", "{\"success\":[", "]}"));
                 NodeClient.Body body = NodeClient.Body.of("application/json", puts);
-                return http.send("POST", url, "/v3/kv/txn", body, Duration.ofMinutes(1)).status();
+                return http.send("POST", url, "/v3/kv/txn", body, Map.of(), Duration.ofMinutes(1))
+                        .status();
             });
         }
         try (ExecutorService clients = Executors.newFixedThreadPool(4)) {

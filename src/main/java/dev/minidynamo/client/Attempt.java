@@ -52,11 +52,6 @@ public record Attempt(Result result, @Nullable ServerAnswer answer, String probl
                 timing);
     }
 
-    /** Returns an attempt that is not repeated, whatever the status of its answer. */
-    public static Attempt answered(ServerAnswer answer) {
-        return new Attempt(Result.ANSWERED, answer, "", Timing.NONE);
-    }
-
     static Attempt unreachable(String problem) {
         return new Attempt(Result.UNREACHABLE, null, problem, Timing.NONE);
     }

@@ -3,7 +3,8 @@ package dev.minidynamo.client;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.util.Objects;
+import java.net.ConnectException;
+import java.nio.channels.UnresolvedAddressException;
 
 /** Thrown if requests to a cluster fail. The message is for the user, and ends with a full stop. */
 public final class ClientException extends RuntimeException {
@@ -59,7 +60,18 @@ public final class ClientException extends RuntimeException {
 
     /** Says why a server has not answered. */
     public static String reasonOf(IOException noAnswer) {
-        return Objects.requireNonNullElse(noAnswer.getMessage(), "no connection");
+        if (noAnswer.getMessage() != null) {
+            return noAnswer.getMessage();
+        }
+        // Java's client reports both failures as a ConnectException without a message.
+        for (Throwable cause = noAnswer; cause != null; cause = cause.getCause()) {
+            if (cause instanceof UnresolvedAddressException) {
+                return "unknown host";
+            }
+        }
+        return noAnswer.getCause() instanceof ConnectException
+                ? "connection refused"
+                : "no connection";
     }
 
     public Kind kind() {

@@ -60,28 +60,10 @@ public final class Failover {
     }
 
     /**
-     * Asks the servers in their order, each at most once, and returns the first answer.
-     *
-     * @param summary begins the message of the {@link ClientException} if no server answers
-     */
-    public static ServerAnswer firstAnswer(
-            ClientRuntime runtime,
-            List<Server> servers,
-            Duration timeout,
-            String summary,
-            Sender sender) {
-        return new Failover(runtime, () -> servers, timeout, 1).untilDone(summary, sender);
-    }
-
-    /**
      * Makes attempts until {@link RetryRule} ends them, and returns the answer to the last attempt.
      * Throws a {@link ClientException} if that attempt got no answer.
      */
     ServerAnswer untilDone(Sender sender) {
-        return untilDone(NO_NODE_ANSWERED, sender);
-    }
-
-    private ServerAnswer untilDone(String summary, Sender sender) {
         Attempts attempts = new Attempts();
         Attempt last = attempts.send(sender);
         boolean earlierMayBeStored = false;
@@ -95,9 +77,8 @@ public final class Failover {
             throw indeterminate
                     ? new ClientException(
                             ClientException.Kind.INDETERMINATE,
-                            attempts.noAnswer(summary).sentence()
-                                    + " The write may have been stored")
-                    : attempts.noAnswer(summary);
+                            attempts.noAnswer().sentence() + " The write may have been stored")
+                    : attempts.noAnswer();
         }
         return indeterminate && !answer.ok() ? answer.asIndeterminate(earlierMayBeStored) : answer;
     }
@@ -163,13 +144,9 @@ public final class Failover {
         }
 
         public ClientException noAnswer() {
-            return noAnswer(NO_NODE_ANSWERED);
-        }
-
-        private ClientException noAnswer(String summary) {
             return new ClientException(
                     ClientException.Kind.UNREACHABLE,
-                    summary
+                    NO_NODE_ANSWERED
                             + (problems.isEmpty()
                                     ? ""
                                     : ": " + String.join(", ", problems.values())));

@@ -2,7 +2,6 @@ package dev.minidynamo.client;
 
 import dev.minidynamo.api.Credential;
 import dev.minidynamo.api.JsonMapping;
-import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.api.OtherLoopback;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 
@@ -32,8 +31,9 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 
 /**
- * The HTTP client for nodes, dashboards and agents. Dashboards, agents and commands use it. A
- * server is given as {@code host:port} or as a URL.
+ * The connections and the credentials with which dashboards, agents and commands reach servers. A
+ * server is given as {@code host:port} or as a URL. {@link NodeApi} and {@link KeyClient} know the
+ * routes.
  */
 public final class NodeClient implements ClientRuntime {
 
@@ -105,6 +105,10 @@ public final class NodeClient implements ClientRuntime {
         return http.sslContext();
     }
 
+    @Nullable String secret() {
+        return secret;
+    }
+
     public @Nullable String apiToken() {
         return apiToken;
     }
@@ -150,7 +154,7 @@ public final class NodeClient implements ClientRuntime {
 
     public record Body(String contentType, byte[] bytes) {
 
-        public static Body json(Record value) {
+        public static Body json(Object value) {
             return new Body("application/json", JsonMapping.MAPPER.writeValueAsBytes(value));
         }
 
@@ -211,14 +215,26 @@ public final class NodeClient implements ClientRuntime {
         }
     }
 
-    public Response send(
-            String method, String address, String path, @Nullable Body body, Duration timeout)
-            throws IOException {
-        return send(method, address, path, body, Map.of(), timeout);
+    /** Returns the routes of a server; each request waits at most for {@code timeout}. */
+    public NodeApi at(Server server, Duration timeout) {
+        return new NodeApi(this, server, timeout);
     }
 
+    /** Sends a request with the {@link #keyToken}. */
     @Override
     public Response send(
+            String method,
+            String address,
+            String path,
+            @Nullable Body body,
+            Map<String, String> headers,
+            Duration timeout)
+            throws IOException {
+        return send(keyToken(), method, address, path, body, headers, timeout);
+    }
+
+    Response send(
+            @Nullable String token,
             String method,
             String address,
             String path,
@@ -230,17 +246,26 @@ public final class NodeClient implements ClientRuntime {
             String why = "its address is not known";
             throw new IOException(why, new ConnectException(why));
         }
+        HttpRequest.Builder request = HttpRequest.newBuilder();
+        if (body == null) {
+            request.method(method, BodyPublishers.noBody());
+        } else {
+            request.method(method, BodyPublishers.ofByteArray(body.bytes()));
+            header(request, "Content-Type", body.contentType());
+        }
+        headers.forEach((name, value) -> header(request, name, value));
+        header(request, "Authorization", token == null ? "" : "Bearer " + token);
         String url = url(address);
         String first = urlsThatAnswered.getOrDefault(url, url);
         try {
-            return sendTo(first, method, path, body, headers, timeout);
+            return sendTo(first + path, request, timeout);
         } catch (IOException failure) {
             String second = first.equals(url) ? atOtherLoopback(url) : url;
             if (second == null || !isRefused(failure)) {
                 throw failure;
             }
             try {
-                Response response = sendTo(second, method, path, body, headers, timeout);
+                Response response = sendTo(second + path, request, timeout);
                 urlsThatAnswered.put(url, second);
                 return response;
             } catch (IOException alsoThere) {
@@ -260,34 +285,17 @@ public final class NodeClient implements ClientRuntime {
         return other == null ? null : url.replaceFirst("(?i)localhost", other);
     }
 
-    private Response sendTo(
-            String url,
-            String method,
-            String path,
-            @Nullable Body body,
-            Map<String, String> headers,
-            Duration timeout)
+    private Response sendTo(String url, HttpRequest.Builder builder, Duration timeout)
             throws IOException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + path));
-        if (body == null) {
-            request.method(method, BodyPublishers.noBody());
-        } else {
-            request.method(method, BodyPublishers.ofByteArray(body.bytes()));
-            header(request, "Content-Type", body.contentType());
+        HttpRequest request = builder.uri(URI.create(url)).build();
+        if (request.headers().firstValue("Origin").isPresent()) {
+            // A dashboard compares the origin with the host, which may be the other loopback.
+            URI server = request.uri();
+            request =
+                    builder.setHeader(
+                                    "Origin", server.getScheme() + "://" + server.getRawAuthority())
+                            .build();
         }
-        headers.forEach((name, value) -> header(request, name, value));
-        boolean forValues =
-                path.startsWith("/kv") || path.startsWith("/notes") || path.startsWith("/copies");
-        String token = forValues ? keyToken() : secret;
-        header(request, "Authorization", token == null ? "" : "Bearer " + token);
-        if (path.startsWith("/control/")) { // dashboards accept commands only from their own pages
-            URI server = request.build().uri();
-            header(request, "Origin", server.getScheme() + "://" + server.getRawAuthority());
-        }
-        return send(request.build(), timeout);
-    }
-
-    private Response send(HttpRequest request, Duration timeout) throws IOException {
         HttpResponse<byte[]> answer = http.send(request, BodyHandlers.ofByteArray(), timeout);
         return new Response(answer.statusCode(), answer.body(), answer.headers());
     }
@@ -305,38 +313,8 @@ public final class NodeClient implements ClientRuntime {
         request.header(name, value);
     }
 
-    public <T> T getJson(String address, String path, Class<T> type, Duration timeout)
-            throws IOException {
-        Response answer;
-        try {
-            answer = send("GET", address, path, null, timeout);
-        } catch (IOException e) {
-            throw new IOException(address + " did not answer in time.", e);
-        }
-        T response = answer.ok() ? answer.as(type) : null;
-        if (response == null) {
-            throw new IOException(answer.refusal(address));
-        }
-        return response;
-    }
-
-    /**
-     * Returns the {@code /debug/status} of a node, or null if the node does not send it in time.
-     */
-    public @Nullable NodeReport status(String address, Duration timeout) {
-        try {
-            return getJson(address, "/debug/status", NodeReport.class, timeout);
-        } catch (IOException e) {
-            return null;
-        }
-    }
-
     /** Whether the node at {@code host:port} answers; takes at most about two seconds. */
     public boolean isHealthy(String address) {
-        try {
-            return send("GET", address, "/health", null, HEALTH_TIMEOUT).ok();
-        } catch (IOException e) {
-            return false;
-        }
+        return at(new Server(address, address), HEALTH_TIMEOUT).health().orNull() != null;
     }
 }

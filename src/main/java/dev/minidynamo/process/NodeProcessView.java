@@ -1,5 +1,6 @@
 package dev.minidynamo.process;
 
+import dev.minidynamo.client.Server;
 import dev.minidynamo.store.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
@@ -28,5 +29,9 @@ public record NodeProcessView(
     /** Whether the node can be killed and restarted, which needs an agent that answers. */
     public boolean controllable() {
         return pid != null || (state != ProcessState.UP && state != ProcessState.UNKNOWN);
+    }
+
+    public Server server() {
+        return new Server(id.value(), address);
     }
 }

@@ -2,6 +2,7 @@ package dev.minidynamo.process;
 
 import dev.minidynamo.api.ThreadLimit;
 import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.client.Polling;
 import dev.minidynamo.process.NodeProcessControl.Action;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Membership;
@@ -18,9 +19,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -235,22 +236,18 @@ public final class ProcessSupervisor implements AutoCloseable {
      * not running.
      */
     public boolean awaitUp(Duration timeout) {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        while (System.nanoTime() < deadline) {
-            List<NodeProcessView> views =
-                    nodes.stream()
-                            .filter(NodeProcess.class::isInstance)
-                            .map(NodeProcessControl::view)
-                            .toList();
-            if (views.stream().allMatch(view -> view.state() == ProcessState.UP)) {
-                return true;
-            }
-            LockSupport.parkNanos(20_000_000);
-            if (views.stream().anyMatch(view -> !view.state().running())) {
-                return false;
-            }
-        }
-        return false;
+        Predicate<List<ProcessState>> allUp =
+                states -> states.stream().allMatch(ProcessState.UP::equals);
+        return allUp.test(
+                new Polling(timeout, Duration.ofMillis(20))
+                        .until(
+                                () ->
+                                        nodes.stream()
+                                                .filter(NodeProcess.class::isInstance)
+                                                .map(node -> node.view().state())
+                                                .toList(),
+                                allUp.or(states ->
+                                        !states.stream().allMatch(ProcessState::running))));
     }
 
     /**

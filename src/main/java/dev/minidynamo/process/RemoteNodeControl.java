@@ -1,7 +1,9 @@
 package dev.minidynamo.process;
 
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.client.NodeClient.Response;
+import dev.minidynamo.client.NodeResult;
+import dev.minidynamo.client.Server;
+import dev.minidynamo.client.ServerAnswer;
 import dev.minidynamo.store.model.ClusterConfig;
 
 import java.io.IOException;
@@ -57,12 +59,8 @@ final class RemoteNodeControl implements NodeProcessControl {
     public void tick() {
         String problem;
         try {
-            Response response = sendToAgent("GET", "", STATUS_TIMEOUT);
-            if (response.ok()) {
-                update(parse(response));
-                return;
-            }
-            problem = describeStatus(response);
+            update(askAgent("GET", "", STATUS_TIMEOUT));
+            return;
         } catch (ControlException e) {
             problem = String.valueOf(e.getMessage());
         }
@@ -73,16 +71,11 @@ final class RemoteNodeControl implements NodeProcessControl {
 
     @Override
     public NodeProcessView act(Action action) {
-        Response response = sendToAgent("POST", "/" + action.word(), ACTION_TIMEOUT);
-        if (!response.ok()) {
-            String detail = response.detail();
-            throw new ControlException(detail.isEmpty() ? describeStatus(response) : detail);
-        }
-        update(parse(response));
+        update(askAgent("POST", "/" + action.word(), ACTION_TIMEOUT));
         return view;
     }
 
-    private Response sendToAgent(String method, String subpath, Duration timeout) {
+    private NodeProcessView askAgent(String method, String subpath, Duration timeout) {
         String agent = member.agent();
         if (agent == null) {
             throw new ControlException(
@@ -90,28 +83,36 @@ final class RemoteNodeControl implements NodeProcessControl {
                             + id()
                             + ", so the dashboard cannot control it.");
         }
-        try {
-            return http.send(method, agent, "/agent/nodes/" + id() + subpath, null, timeout);
-        } catch (IOException e) {
-            boolean mayBeBusy = e instanceof HttpTimeoutException && method.equals("POST");
-            String problem =
-                    mayBeBusy
-                            ? " has not answered yet. It may be waiting for the drain of its node."
-                            : " does not answer.";
-            throw new ControlException("The agent of " + id() + " at " + agent + problem, e);
-        }
+        boolean isAction = method.equals("POST");
+        return switch (http.at(new Server(agent, agent), timeout)
+                .agent(method, id() + subpath, NodeProcessView.class)) {
+            case NodeResult.Answered<NodeProcessView> answered -> withOwnAddress(answered.value());
+            case NodeResult.Refused<NodeProcessView>(ServerAnswer answer) when answer.ok() ->
+                    throw new ControlException(
+                            "The server at " + agent + " is not an agent of " + id() + ".");
+            case NodeResult.Refused<NodeProcessView>(ServerAnswer answer) -> {
+                String detail = isAction ? answer.http().detail() : "";
+                throw new ControlException(
+                        detail.isEmpty()
+                                ? "Its agent answered with status " + answer.status() + "."
+                                : detail);
+            }
+            case NodeResult.Silent<NodeProcessView>(Server _, IOException cause) -> {
+                String problem =
+                        isAction && cause instanceof HttpTimeoutException
+                                ? " has not answered yet. It may be waiting for the drain of its"
+                                        + " node."
+                                : " does not answer.";
+                throw new ControlException(
+                        "The agent of " + id() + " at " + agent + problem, cause);
+            }
+        };
     }
 
     /**
-     * Parses the agent's answer. Keeps the node's address that this process uses, because the agent
-     * may use a different one.
+     * Keeps the node's address that this process uses, because the agent may use a different one.
      */
-    private NodeProcessView parse(Response response) {
-        NodeProcessView reported = response.as(NodeProcessView.class);
-        if (reported == null) {
-            throw new ControlException(
-                    "The server at " + member.agent() + " is not an agent of " + id() + ".");
-        }
+    private NodeProcessView withOwnAddress(NodeProcessView reported) {
         return new NodeProcessView(
                 member.id(),
                 member.address(),
@@ -122,10 +123,6 @@ final class RemoteNodeControl implements NodeProcessControl {
                 reported.restarts(),
                 reported.note(),
                 reported.pausable());
-    }
-
-    private static String describeStatus(Response response) {
-        return "Its agent answered with status " + response.status() + ".";
     }
 
     private synchronized void update(NodeProcessView next) {

@@ -18,6 +18,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
+import java.util.Map;
 
 class NodeClientTest {
 
@@ -48,6 +49,19 @@ class NodeClientTest {
         assertThat(client.isHealthy("localhost:" + port)).isFalse();
     }
 
+    @Test
+    void aTimeoutAndARefusedConnectionAreToldApart() throws IOException {
+        NodeClient client = NodeClient.ofCommand(null, Duration.ofSeconds(10));
+        Server node;
+        try (ServerSocket paused = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            node = new Server("n1", "127.0.0.1:" + paused.getLocalPort());
+            assertThat(client.at(node, Duration.ofMillis(50)).status().problem())
+                    .isEqualTo("n1 did not answer in time.");
+        }
+        assertThat(client.at(node, Duration.ofSeconds(10)).status().problem())
+                .isEqualTo("n1 did not answer (connection refused).");
+    }
+
     private static boolean canListenOn(InetAddress address) {
         try (ServerSocket _ = new ServerSocket(0, 1, address)) {
             return true;
@@ -62,7 +76,13 @@ class NodeClientTest {
 
         assertThatIOException()
                 .isThrownBy(() ->
-                        client.send("GET", "http://c.invalid:1", "/", null, Duration.ofSeconds(1)))
+                        client.send(
+                                "GET",
+                                "http://c.invalid:1",
+                                "/",
+                                null,
+                                Map.of(),
+                                Duration.ofSeconds(1)))
                 .withMessage("its address is not known");
     }
 }

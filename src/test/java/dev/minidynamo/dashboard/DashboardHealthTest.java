@@ -1,14 +1,14 @@
 package dev.minidynamo.dashboard;
 
-import static dev.minidynamo.dashboard.cluster.NodeCondition.DOWN;
-import static dev.minidynamo.dashboard.cluster.NodeCondition.STARTING;
-import static dev.minidynamo.dashboard.cluster.NodeCondition.UP;
+import static dev.minidynamo.api.NodeCondition.DOWN;
+import static dev.minidynamo.api.NodeCondition.STARTING;
+import static dev.minidynamo.api.NodeCondition.UP;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
-import dev.minidynamo.dashboard.cluster.NodeCondition;
+import dev.minidynamo.api.NodeCondition;
 import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 
 import org.junit.jupiter.api.Test;

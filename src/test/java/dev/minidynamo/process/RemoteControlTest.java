@@ -39,6 +39,7 @@ import java.io.IOException;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /** A console's side of the agent's HTTP control, and the link rules of nodes. */
 class RemoteControlTest {
@@ -62,7 +63,7 @@ class RemoteControlTest {
     void startAndWarmUp() throws IOException {
         server.start();
         server.stubFor(post("/warm-up").willReturn(aResponse().withStatus(204)));
-        HTTP.send("POST", address(), "/warm-up", null, Duration.ofMinutes(1));
+        HTTP.send("POST", address(), "/warm-up", null, Map.of(), Duration.ofMinutes(1));
         server.resetAll();
     }
 
@@ -136,7 +137,7 @@ class RemoteControlTest {
         NodeClient http = new NodeClient(null, null, null);
         Duration limit = Duration.ofMillis(500);
 
-        assertThatThrownBy(() -> http.send("GET", address(), "/slow", null, limit))
+        assertThatThrownBy(() -> http.send("GET", address(), "/slow", null, Map.of(), limit))
                 .isInstanceOf(HttpTimeoutException.class)
                 .hasMessageContaining("500 ms");
     }
@@ -207,7 +208,8 @@ class RemoteControlTest {
     void healingNamesTheNodesThatDidNotAnswer() {
         server.stubFor(delete("/admin/links").willReturn(aResponse().withStatus(204)));
 
-        assertThat(control().clearLinkFaults()).containsExactly("n2 did not answer.");
+        assertThat(control().clearLinkFaults())
+                .containsExactly("n2 did not answer (connection refused).");
     }
 
     @Test
@@ -228,7 +230,7 @@ class RemoteControlTest {
             supervisor.start();
 
             assertThat(control(supervisor).clearLinkFaults())
-                    .containsExactly("n1 refused the fault with status 500.");
+                    .containsExactly("n1 answered with status 500.");
         }
     }
 
@@ -237,7 +239,9 @@ class RemoteControlTest {
         server.stubFor(post("/admin/links").willReturn(aResponse().withStatus(404)));
         assertThatThrownBy(() ->
                         control().injectLinkFault(new LinkFaultRequest(N1, N2, true, 0, 0, 30)))
-                .hasMessage("n1 was started without fault injection. n2 did not answer.");
+                .hasMessage(
+                        "n1 was started without fault injection. n2 did not answer (connection"
+                                + " refused).");
     }
 
     @Test

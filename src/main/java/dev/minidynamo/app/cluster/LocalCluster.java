@@ -3,6 +3,7 @@ package dev.minidynamo.app.cluster;
 import dev.minidynamo.app.inuse.InUseCheck;
 import dev.minidynamo.app.members.NodeDataFolders;
 import dev.minidynamo.app.setup.NodeArguments;
+import dev.minidynamo.client.Polling;
 import dev.minidynamo.config.CommandException;
 import dev.minidynamo.config.DefaultCluster;
 import dev.minidynamo.config.HostPort;
@@ -26,7 +27,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -45,8 +45,6 @@ final class LocalCluster implements NodePlanner {
      * seconds the nodes log what delays it.
      */
     private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(25);
-
-    private static final long POLL_NANOS = 100_000_000;
 
     private final NodeArguments arguments;
     private final Settings settings;
@@ -125,17 +123,17 @@ final class LocalCluster implements NodePlanner {
      * Returns the ring that they have saved by then.
      */
     ClusterConfig awaitChanges(StartPlan plan) {
-        long deadline = System.nanoTime() + CHANGE_TIMEOUT.toNanos();
-        while (true) {
-            Membership saved = folders.newestRing(plan.cluster().cluster());
-            if (saved == null || StartNotes.changes(saved.config(), plan.cluster()).isEmpty()) {
-                return plan.cluster();
-            }
-            if (System.nanoTime() - deadline > 0) {
-                return saved.config();
-            }
-            LockSupport.parkNanos(POLL_NANOS);
-        }
+        ClusterConfig planned = plan.cluster();
+        return Polling.atMost(CHANGE_TIMEOUT)
+                .until(
+                        () -> {
+                            Membership saved = folders.newestRing(planned.cluster());
+                            return saved == null
+                                            || StartNotes.changes(saved.config(), planned).isEmpty()
+                                    ? planned
+                                    : saved.config();
+                        },
+                        planned::equals);
     }
 
     @Override
@@ -240,18 +238,13 @@ final class LocalCluster implements NodePlanner {
 
     /** A node that has just left the ring keeps its port until its process has ended. */
     private void awaitFree(HostPort address, NodeId name) {
-        long deadline = System.nanoTime() + END_TIMEOUT.plus(settings.drain()).toNanos();
-        while (!address.isFree()) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new ControlException(
-                        "%s needs the address %s, which is %s"
-                                .formatted(
-                                        name,
-                                        address,
-                                        InUseCheck.aboutPort(
-                                                address, "add a node with another name")));
-            }
-            LockSupport.parkNanos(POLL_NANOS);
+        if (!Polling.atMost(END_TIMEOUT.plus(settings.drain())).until(address::isFree)) {
+            throw new ControlException(
+                    "%s needs the address %s, which is %s"
+                            .formatted(
+                                    name,
+                                    address,
+                                    InUseCheck.aboutPort(address, "add a node with another name")));
         }
     }
 

@@ -6,6 +6,7 @@ import dev.minidynamo.config.HostPort;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 
 /** The kind of program that has a port of this machine. */
 enum PortUser {
@@ -36,7 +37,13 @@ enum PortUser {
         try {
             String kind =
                     new NodeClient(/* secret= */ null, /* apiToken= */ null, /* tls= */ null)
-                            .send("HEAD", host + ":" + address.port(), "/health", null, TIMEOUT)
+                            .send(
+                                    "HEAD",
+                                    host + ":" + address.port(),
+                                    "/health",
+                                    null,
+                                    Map.of(),
+                                    TIMEOUT)
                             .header(ServerHeader.NAME);
             if (ServerHeader.NODE.equals(kind)) {
                 return NODE;

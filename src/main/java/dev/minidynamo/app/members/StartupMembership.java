@@ -3,7 +3,10 @@ package dev.minidynamo.app.members;
 import dev.minidynamo.api.MembersReport;
 import dev.minidynamo.app.environment.ListenAddressResolver;
 import dev.minidynamo.app.setup.ServerProgram;
+import dev.minidynamo.client.ClientException;
 import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.client.NodeResult;
+import dev.minidynamo.client.Server;
 import dev.minidynamo.config.CommandException;
 import dev.minidynamo.config.HostPort;
 import dev.minidynamo.config.NodesFile;
@@ -18,7 +21,6 @@ import dev.minidynamo.store.model.NodeId;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.ConfigurableEnvironment;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -219,22 +221,25 @@ public record StartupMembership(ClusterConfig cluster, Source source, Member sel
             List<HostPort> members, NodeClient http, Duration timeout) {
         List<String> reasons = new ArrayList<>();
         for (HostPort member : members) {
-            try {
-                NodeClient.Response response =
-                        http.send("GET", member.toString(), "/admin/ring", null, timeout);
-                MembersReport ring = response.ok() ? response.as(MembersReport.class) : null;
-                if (ring != null && ring.config().n() > 0) {
-                    return ring;
-                }
+            NodeResult<MembersReport> result =
+                    http.at(new Server(member.toString(), member.toString()), timeout).members();
+            MembersReport ring = result.orNull();
+            if (ring != null && isValid(ring)) {
+                return ring;
+            }
+            if (result instanceof NodeResult.Silent<?> silent) {
                 reasons.add(
-                        response.status() == UNAUTHORIZED
-                                ? member + " requires the secret (DYNAMO_SECRET)"
-                                : noNode(member));
-            } catch (IOException e) {
-                String reason = e.getMessage() == null ? "" : " (" + e.getMessage() + ")";
-                reasons.add("no answer from " + member + reason);
-            } catch (RuntimeException notANode) {
-                reasons.add(noNode(member));
+                        "no answer from "
+                                + member
+                                + " ("
+                                + ClientException.reasonOf(silent.cause())
+                                + ")");
+            } else {
+                reasons.add(
+                        member
+                                + (result.isRefusedWith(UNAUTHORIZED)
+                                        ? " requires the secret (DYNAMO_SECRET)"
+                                        : " is not a node"));
             }
         }
         throw new CommandException(
@@ -242,8 +247,12 @@ public record StartupMembership(ClusterConfig cluster, Source source, Member sel
                 "no cluster to join was found: " + String.join(", ", reasons) + ".");
     }
 
-    private static String noNode(HostPort member) {
-        return member + " is not a node";
+    private static boolean isValid(MembersReport ring) {
+        try {
+            return ring.config().n() > 0;
+        } catch (RuntimeException notANode) {
+            return false;
+        }
     }
 
     private static NodeId id(String text) {

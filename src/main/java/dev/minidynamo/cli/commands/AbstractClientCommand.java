@@ -80,6 +80,8 @@ abstract class AbstractClientCommand implements Callable<Integer> {
                 requireWritten(out());
             }
             return status;
+        } catch (CommandClient.RefusalException refused) {
+            return reportRefusal(refused.answer);
         } catch (CommandException refused) {
             throw reported(refused, false);
         } catch (ClientException failed) {

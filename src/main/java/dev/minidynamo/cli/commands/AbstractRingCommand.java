@@ -1,25 +1,27 @@
 package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.api.MembersReport;
-import dev.minidynamo.client.ServerAnswer;
+import dev.minidynamo.client.NodeApi;
+import dev.minidynamo.client.NodeResult.Answered;
+import dev.minidynamo.client.Polling;
 
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Mixin;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.stream.Stream;
 
 /** A command that shows or changes the ring of a cluster. */
 abstract class AbstractRingCommand extends AbstractClientCommand {
 
-    static final String RING = "/admin/ring";
-
     /**
      * How often the progress is requested: often enough to keep the progress bar moving, with
      * little load on nodes that are copying keys.
      */
-    private static final long POLL_INTERVAL_MILLIS = 500;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     @Mixin final ClientOptions nodes = new ClientOptions();
     @Mixin final ClientOptions.Secret secret = new ClientOptions.Secret();
@@ -55,49 +57,37 @@ abstract class AbstractRingCommand extends AbstractClientCommand {
         }
     }
 
-    /**
-     * Asks a node for the current members. Returns an empty list if the answer does not contain
-     * them.
-     */
-    static List<MembersReport.Node> members(CommandClient client) {
-        MembersReport ring = client.get(RING).as(MembersReport.class);
-        return ring == null ? List.of() : ring.nodes();
-    }
-
-    /**
-     * Shows the progress of a change of the ring until all data has moved; returns the exit status.
-     */
-    final int awaitMoved(CommandClient client) throws InterruptedException {
+    /** Shows the progress of a change of the ring until all data has moved. */
+    final void awaitMoved(CommandClient client) {
         ProgressLine progress = progressLine();
-        long partitions = 1;
-        long keys = 1;
-        while (true) {
-            ServerAnswer response = client.get(RING);
-            MembersReport ring = response.as(MembersReport.class);
+        LongAccumulator partitions = new LongAccumulator(Math::max, 1);
+        LongAccumulator keys = new LongAccumulator(Math::max, 1);
+        try {
+            Polling.every(POLL_INTERVAL)
+                    .until(() -> {
+                        MembersReport ring = client.askNode(NodeApi::members).value();
+                        if (ring.settled()) {
+                            return true;
+                        }
+                        RemainingMoves remaining = RemainingMoves.of(ring.nodes());
+                        partitions.accumulate(remaining.partitions);
+                        keys.accumulate(remaining.keys);
+                        double open =
+                                remaining.partitions / partitions.doubleValue()
+                                        + remaining.keys / keys.doubleValue();
+                        progress.clear();
+                        progress.bar(1 - open / 2, remaining.describe());
+                        return false;
+                    });
+        } finally {
             progress.clear();
-            if (!response.ok() || ring == null) {
-                return reportRefusal(response);
-            }
-            if (ring.settled()) {
-                return OK;
-            }
-            RemainingMoves remaining = RemainingMoves.of(ring.nodes());
-            partitions = Math.max(partitions, remaining.partitions);
-            keys = Math.max(keys, remaining.keys);
-            double open =
-                    (double) remaining.partitions / partitions + (double) remaining.keys / keys;
-            progress.bar(1 - open / 2, remaining.describe());
-            Thread.sleep(POLL_INTERVAL_MILLIS);
         }
     }
 
     /** Prints how much data a planned change of the ring would move; returns the exit status. */
-    final int printPlan(ServerAnswer response) {
-        MembersReport.Change plan = response.as(MembersReport.Change.class);
-        if (!response.ok() || plan == null) {
-            return reportRefusal(response);
-        }
-        json(response.json());
+    final int printPlan(Answered<MembersReport.Change> response) {
+        MembersReport.Change plan = response.value();
+        json(response.answer().json());
         String row =
                 columnOf(plan.moves().stream().map(MembersReport.Move::from), 6)
                         + "to "

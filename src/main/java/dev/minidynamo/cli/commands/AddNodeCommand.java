@@ -1,8 +1,10 @@
 package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.api.EncodedKey;
+import dev.minidynamo.api.MembersReport;
 import dev.minidynamo.api.RingReport;
-import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.client.NodeApi;
+import dev.minidynamo.client.NodeResult.Answered;
 import dev.minidynamo.client.ServerAnswer;
 import dev.minidynamo.config.CommandException;
 
@@ -12,12 +14,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-import tools.jackson.databind.json.JsonMapper;
-
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 
 /** {@code nodes add}: adds a running node to the ring, or has the dashboard start a new one. */
 @Command(
@@ -62,28 +60,29 @@ final class AddNodeCommand extends AbstractRingCommand {
     private boolean dryRun;
 
     @Override
-    int run() throws InterruptedException {
+    int run() {
         if (address == null) {
             requireSameCluster();
         }
         CommandClient client = client();
         if (dryRun && address == null) { // the plan does not depend on the address
-            String name = id.isEmpty() ? "n" + (members(client).size() + 1) : id;
+            String name =
+                    id.isEmpty()
+                            ? "n" + (client.askNode(NodeApi::members).value().nodes().size() + 1)
+                            : id;
             return printPlan(add(client, name, name + ":1"));
+        } else if (dryRun && address != null) {
+            return printPlan(add(client, name(client, address), address));
         }
         ServerAnswer response =
-                address == null ? startOnDashboard() : add(client, name(client, address), address);
-        if (dryRun) {
-            return printPlan(response);
-        }
-        if (!response.ok()) {
-            return reportRefusal(response);
-        }
+                address == null
+                        ? startOnDashboard()
+                        : add(client, name(client, address), address).answer();
         String joined = "The node has joined the ring and is receiving its share of the keys.";
         printLine(response.json().path("detail").asString(joined));
-        int status = awaitMoved(address == null && !isGiven("--url") ? nodesOf(response) : client);
+        awaitMoved(address == null && !isGiven("--url") ? nodesOf(response) : client);
         json(response.json());
-        return status;
+        return OK;
     }
 
     /**
@@ -118,13 +117,9 @@ final class AddNodeCommand extends AbstractRingCommand {
         return urls.isEmpty() ? client() : new CommandClient(urls, nodes.timeout, secret.token());
     }
 
-    private ServerAnswer add(CommandClient client, String name, String nodeAddress) {
-        Map<String, String> node = Map.of("id", name, "addr", nodeAddress, "zone", zone);
-        NodeClient.Body body =
-                new NodeClient.Body(
-                        "application/json", JsonMapper.shared().writeValueAsBytes(node));
-        String path = RING + "/nodes" + (dryRun ? "?dry-run=true" : "");
-        return client.send(new CommandClient.Call("POST", path, body));
+    private Answered<MembersReport.Change> add(
+            CommandClient client, String name, String nodeAddress) {
+        return client.askNode(node -> node.addMember(name, nodeAddress, zone, dryRun));
     }
 
     /** Returns the given name, or else asks the node at {@code nodeAddress} for its name. */
@@ -132,15 +127,10 @@ final class AddNodeCommand extends AbstractRingCommand {
         if (!id.isEmpty()) {
             return id;
         }
-        try {
-            String url = CommandClient.withSchemeOf(client.urls().getFirst(), nodeAddress);
-            ServerAnswer response = client.sendTo(url, CommandClient.Call.of("GET", "/debug/ring"));
-            RingReport ring = response.ok() ? response.as(RingReport.class) : null;
-            if (ring != null && ring.self() != null) {
-                return ring.self().value();
-            }
-        } catch (IOException e) {
-            // The exception below reports that the name is unknown.
+        String url = CommandClient.withSchemeOf(client.urls().getFirst(), nodeAddress);
+        RingReport ring = client.at(url, client.timeout()).ring().orNull();
+        if (ring != null && ring.self() != null) {
+            return ring.self().value();
         }
         throw new CommandException(
                 "the node at %1$s did not report its name; give the name too, such as: nodes add n4 --addr=%1$s."
@@ -151,7 +141,8 @@ final class AddNodeCommand extends AbstractRingCommand {
         String field = id.isEmpty() ? "" : "?id=" + EncodedKey.encode(id);
         try {
             return new CommandClient(List.of(dashboard), START_TIMEOUT, secret.token())
-                    .send(CommandClient.Call.of("POST", "/control/nodes" + field));
+                    .askDashboard("POST", "nodes" + field)
+                    .answer();
         } catch (CommandException unreachable) {
             String sentence = unreachable.sentence();
             throw new CommandException(

@@ -151,12 +151,14 @@ public final class BenchCommand extends AbstractClientCommand {
     private Side side(String name, List<String> urls, @Nullable String token) {
         List<URI> targets = urls.stream().map(BenchCommand::target).toList();
         if (!urls.isEmpty()) {
-            ClientException refusal =
-                    new CommandClient(urls, ClientOptions.TIMEOUT, token)
-                            .get("/kv/bench")
-                            .refusal();
-            if (refusal.isUnauthorized()) {
-                throw refusal;
+            try {
+                new CommandClient(urls, ClientOptions.TIMEOUT, token)
+                        .askAnyServer(node -> node.read("bench"));
+            } catch (CommandClient.RefusalException refused) {
+                ClientException refusal = refused.answer.refusal();
+                if (refusal.isUnauthorized()) {
+                    throw refusal;
+                }
             }
         }
         return new Side(name, targets, token, new ArrayList<>());

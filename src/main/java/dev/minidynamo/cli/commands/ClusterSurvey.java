@@ -1,25 +1,32 @@
 package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.api.MembersReport;
+import dev.minidynamo.api.NodeCondition;
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.api.RingReport;
 import dev.minidynamo.api.SettledCheck;
+import dev.minidynamo.client.AllNodes;
+import dev.minidynamo.client.NodeApi;
+import dev.minidynamo.client.NodeClient.Response;
+import dev.minidynamo.client.NodeResult;
+import dev.minidynamo.client.Server;
 import dev.minidynamo.client.ServerAnswer;
 import dev.minidynamo.config.CommandException;
-import dev.minidynamo.dashboard.cluster.NodeCondition;
-import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.util.HashSet;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** What the members of a cluster answer to one round of the command {@code status}. */
@@ -28,29 +35,30 @@ final class ClusterSurvey {
     static final String NO_ANSWER = "no answer";
 
     private static final int UNAUTHORIZED = 401;
-    private static final String RING_OF_NODE = "/debug/ring";
 
     private final CommandClient client;
+    private final Duration healthTimeout;
 
-    /** The URLs that gave no answer. Each further request would wait for its timeout again. */
-    private final Set<String> silent = new HashSet<>();
+    /** The answers to {@code /health}, by URL. A silent URL gets no further request. */
+    private final Map<String, NodeResult<Response>> health = new HashMap<>();
 
     private final Map<String, String> nodes;
-    private final Map<String, NodeReport> reports = new LinkedHashMap<>();
+    private final Map<String, NodeReport> reports;
     private final List<String> hidden;
     private @Nullable RingReport ring;
     private boolean unauthorized;
 
-    /** Asks the nodes, and waits for their answers. */
-    ClusterSurvey(CommandClient client) {
+    /**
+     * Asks the nodes, and waits for their answers.
+     *
+     * @param healthTimeout how long to wait for the first sign of life of a node
+     */
+    ClusterSurvey(CommandClient client, Duration healthTimeout) {
         this.client = client;
+        this.healthTimeout = healthTimeout;
         this.nodes = findNodes();
-        for (String url : nodes.keySet()) {
-            NodeReport report = parse(tryGet(url, "/debug/status"), NodeReport.class);
-            if (report != null && report.peers() != null) {
-                reports.put(url, report);
-            }
-        }
+        this.reports = valuesOf(askAll(nodes.keySet(), NodeApi::status));
+        reports.values().removeIf(report -> report.peers() == null);
         this.hidden = findHiddenNodes();
     }
 
@@ -113,61 +121,75 @@ final class ClusterSurvey {
      */
     private Map<String, String> findNodes() {
         Map<String, String> found = new LinkedHashMap<>();
-        String mismatch = null;
-        for (String url : client.urls()) {
-            ServerAnswer response = tryGet(url, RING_OF_NODE);
-            RingReport listing = parse(response, RingReport.class);
-            if (listing != null && listing.nodes() != null) {
-                ring = listing;
-                for (RingReport.Node node : listing.nodes()) {
-                    Member member = node.member();
-                    String listed = CommandClient.withSchemeOf(url, member.address());
-                    found.put(reachableUrl(member.id(), listed), member.id().value());
-                }
-                return found;
-            }
-            String reason =
-                    response == null
-                            ? null
-                            : CommandClient.wrongServerFor(get(RING_OF_NODE), response);
-            mismatch = reason == null ? mismatch : url + " (" + reason + ")";
+        askForHealth(client.urls(), healthTimeout);
+        Duration rest = client.timeout().minus(healthTimeout);
+        if (rest.isPositive() && client.urls().stream().allMatch(this::isSilent)) {
+            // If nothing has answered, this machine or its link may be slow.
+            health.clear();
+            askForHealth(client.urls(), rest);
         }
-        if (mismatch != null) {
-            throw new CommandException(
-                    AbstractClientCommand.UNREACHABLE, "no node answered: " + mismatch + ".");
+        Map<String, NodeResult<RingReport>> results = askAll(client.urls(), NodeApi::ring);
+        Map<String, RingReport> rings = valuesOf(results);
+        rings.values().removeIf(listing -> listing.nodes() == null);
+        if (rings.isEmpty()) {
+            results.values().forEach(ClusterSurvey::requireNoDashboard);
+            client.urls().forEach(url -> found.put(url, "-"));
+            return found;
         }
-        client.urls().forEach(url -> found.put(url, "-"));
+        Map.Entry<String, RingReport> first = rings.entrySet().iterator().next();
+        ring = first.getValue();
+        Map<String, NodeId> listed = new LinkedHashMap<>();
+        listedMembers()
+                .map(RingReport.Node::member)
+                .forEach(member ->
+                        listed.put(
+                                CommandClient.withSchemeOf(first.getKey(), member.address()),
+                                member.id()));
+        askForHealth(listed.keySet(), healthTimeout);
+        listed.forEach((url, id) ->
+                found.put(isSilent(url) ? givenUrlOf(id, rings).orElse(url) : url, id.value()));
         return found;
     }
 
-    /**
-     * Returns the URL that the ring lists for a node. If the node does not answer there, returns
-     * one of the user's URLs at which it does answer. Nodes in containers have other addresses from
-     * outside than among themselves.
-     */
-    private String reachableUrl(NodeId id, String listed) {
-        if (tryGet(listed, "/health") == null) {
-            for (String url : client.urls()) {
-                RingReport answer = parse(tryGet(url, RING_OF_NODE), RingReport.class);
-                if (answer != null && id.equals(answer.self())) {
-                    return url;
-                }
-            }
+    private static void requireNoDashboard(NodeResult<?> result) {
+        if (result instanceof NodeResult.Refused<?>(ServerAnswer answer)
+                && CommandClient.whyNoNode(answer) != null) {
+            throw new CommandException(
+                    AbstractClientCommand.UNREACHABLE,
+                    "no node answered: "
+                            + answer.server().name()
+                            + " ("
+                            + CommandClient.whyNoNode(answer)
+                            + ").");
         }
-        return listed;
+    }
+
+    /**
+     * Returns one of the user's URLs at which a node has answered. Nodes in containers have other
+     * addresses from outside than among themselves.
+     */
+    private static Optional<String> givenUrlOf(NodeId id, Map<String, RingReport> rings) {
+        return rings.entrySet().stream()
+                .filter(given -> id.equals(given.getValue().self()))
+                .map(Map.Entry::getKey)
+                .findFirst();
     }
 
     private List<String> findHiddenNodes() {
-        Set<String> answering = reports.keySet();
+        // A node waits a second for a member that is down, so it is asked only about the others.
         List<String> silentIds =
-                nodes.keySet().stream().filter(silent::contains).map(nodes::get).toList();
-        if (silentIds.isEmpty() || answering.isEmpty()) {
+                nodes.keySet().stream()
+                        .filter(this::isSilent)
+                        .map(nodes::get)
+                        .filter(id ->
+                                !reports.values().stream()
+                                        .allMatch(report -> report.considersDown(id)))
+                        .toList();
+        if (silentIds.isEmpty()) {
             return List.of();
         }
         MembersReport members =
-                parse(
-                        tryGet(answering.iterator().next(), AbstractRingCommand.RING),
-                        MembersReport.class);
+                client.at(reports.keySet().iterator().next(), client.timeout()).members().orNull();
         return members == null
                 ? List.of()
                 : members.nodes().stream()
@@ -191,32 +213,43 @@ final class ClusterSurvey {
             others.remove(url);
             return NodeCondition.of(id, report, others.values()).word();
         }
-        ServerAnswer response = tryGet(url, "/health");
-        if (response == null) {
-            return NO_ANSWER;
+        if (health.get(url) instanceof NodeResult.Refused<?>(ServerAnswer answer)) {
+            return "status " + answer.status();
         }
-        return response.ok() ? NodeCondition.UP.word() : "status " + response.status();
+        return isSilent(url) ? NO_ANSWER : NodeCondition.UP.word();
     }
 
-    private static <T> @Nullable T parse(@Nullable ServerAnswer response, Class<T> type) {
-        return response == null || !response.ok() ? null : response.as(type);
+    private void askForHealth(Collection<String> urls, Duration timeout) {
+        List<String> unknown = urls.stream().filter(url -> !health.containsKey(url)).toList();
+        health.putAll(AllNodes.ask(unknown, url -> client.at(url, timeout).health()));
     }
 
-    private static CommandClient.Call get(String path) {
-        return CommandClient.Call.of("GET", path);
+    private boolean isSilent(String url) {
+        return health.get(url) instanceof NodeResult.Silent<?>;
     }
 
-    private @Nullable ServerAnswer tryGet(String url, String path) {
-        if (silent.contains(url)) {
-            return null;
-        }
-        try {
-            ServerAnswer response = client.sendTo(url, get(path));
-            unauthorized |= response.status() == UNAUTHORIZED;
-            return response;
-        } catch (IOException e) {
-            silent.add(url);
-            return null;
-        }
+    /** Sends a request to those of the URLs that have shown a sign of life. */
+    private <T> Map<String, NodeResult<T>> askAll(
+            Collection<String> urls, Function<NodeApi, NodeResult<T>> request) {
+        Map<String, NodeResult<T>> results =
+                AllNodes.ask(
+                        urls,
+                        url ->
+                                isSilent(url)
+                                        ? null
+                                        : request.apply(client.at(url, client.timeout())));
+        results.forEach((url, result) -> {
+            unauthorized |= result.isRefusedWith(UNAUTHORIZED);
+            if (result instanceof NodeResult.Silent<T>(Server server, IOException cause)) {
+                health.put(url, new NodeResult.Silent<>(server, cause));
+            }
+        });
+        return results;
+    }
+
+    private static <T> Map<String, T> valuesOf(Map<String, NodeResult<T>> results) {
+        Map<String, T> values = new LinkedHashMap<>();
+        results.forEach((url, result) -> values.compute(url, (_, _) -> result.orNull()));
+        return values;
     }
 }

@@ -1,10 +1,12 @@
 package dev.minidynamo.cli.commands;
 
-import dev.minidynamo.client.Attempt;
 import dev.minidynamo.client.ClientException;
 import dev.minidynamo.client.Failover;
 import dev.minidynamo.client.KeyClient;
+import dev.minidynamo.client.NodeApi;
 import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.client.NodeResult;
+import dev.minidynamo.client.NodeResult.Answered;
 import dev.minidynamo.client.Server;
 import dev.minidynamo.client.ServerAnswer;
 import dev.minidynamo.config.CommandException;
@@ -14,12 +16,15 @@ import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
 
-import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Sends the requests of a command to the servers that the user has named. Requests for keys go
@@ -76,91 +81,91 @@ final class CommandClient {
         return urls.stream().map(url -> new Server(url, url)).toList();
     }
 
-    /**
-     * A request.
-     *
-     * @param body the body of a POST, or null
-     */
-    record Call(String method, String path, NodeClient.@Nullable Body body) {
-
-        static Call of(String method, String path) {
-            return new Call(method, path, null);
-        }
-
-        boolean forDashboard() {
-            return path.startsWith("/control/");
-        }
-
-        boolean forNode() {
-            return path.startsWith("/admin/") || path.startsWith("/debug/");
-        }
-    }
-
     List<String> urls() {
         return urls;
     }
 
-    ServerAnswer get(String path) {
-        return send(Call.of("GET", path));
+    Duration timeout() {
+        return timeout;
     }
 
-    /** Sends the request to the servers in turn, until one gives a valid answer. */
-    ServerAnswer send(Call call) {
-        String summary =
-                call.forDashboard() ? "the dashboard did not answer" : Failover.NO_NODE_ANSWERED;
-        List<Server> ofWrongKind = new ArrayList<>();
-        try {
-            return Failover.firstAnswer(
-                    http,
-                    servers(),
-                    timeout,
-                    summary,
-                    server -> Attempt.answered(sendToRightKind(server, call, ofWrongKind)));
-        } catch (ClientException noAnswer) {
-            if (noAnswer.kind() != ClientException.Kind.UNREACHABLE) {
-                throw AbstractClientCommand.toCommandException(noAnswer);
+    NodeApi at(String url, Duration wait) {
+        return http.at(new Server(url, url), wait);
+    }
+
+    /** Thrown if a server refuses a request. The command prints the answer, and ends. */
+    static final class RefusalException extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        final transient ServerAnswer answer;
+
+        RefusalException(ServerAnswer answer) {
+            this.answer = answer;
+        }
+    }
+
+    /** Sends a request to the nodes in turn, until one of them answers. */
+    <T> Answered<T> askNode(Function<NodeApi, NodeResult<T>> request) {
+        return askInTurn(request, CommandClient::whyNoNode, Failover.NO_NODE_ANSWERED, NODE_ADVICE);
+    }
+
+    /** Like {@link #askNode}, for a route that other servers have too. */
+    <T> Answered<T> askAnyServer(Function<NodeApi, NodeResult<T>> request) {
+        return askInTurn(request, _ -> null, Failover.NO_NODE_ANSWERED, NODE_ADVICE);
+    }
+
+    /** Calls a route below {@code /control/} of the dashboard. */
+    Answered<JsonNode> askDashboard(String method, String subpath) {
+        return askInTurn(
+                dashboard -> dashboard.control(method, subpath),
+                CommandClient::whyNoDashboard,
+                "the dashboard did not answer",
+                DASHBOARD_ADVICE);
+    }
+
+    private <T> Answered<T> askInTurn(
+            Function<NodeApi, NodeResult<T>> request,
+            Function<ServerAnswer, @Nullable String> wrongKind,
+            String summary,
+            String advice) {
+        Set<String> problems = new LinkedHashSet<>();
+        String ending = "." + advice;
+        for (String url : List.copyOf(urls)) {
+            switch (request.apply(at(url, timeout))) {
+                case Answered<T> answered -> {
+                    Collections.rotate(urls, -urls.indexOf(url)); // the next request begins there
+                    return answered;
+                }
+                case NodeResult.Refused<T>(ServerAnswer answer) -> {
+                    String mismatch = wrongKind.apply(answer);
+                    if (mismatch == null) {
+                        throw new RefusalException(answer);
+                    }
+                    problems.add(url + " (" + mismatch + ")");
+                    ending = "."; // the mismatch already says what to do
+                }
+                case NodeResult.Silent<T> silent ->
+                        problems.add(url + " (" + ClientException.reasonOf(silent.cause()) + ")");
             }
-            // No advice is added if a server of the wrong kind has answered, because the message
-            // about that server already says what to do.
-            String advice = call.forDashboard() ? DASHBOARD_ADVICE : NODE_ADVICE;
-            throw new CommandException(
-                    AbstractClientCommand.UNREACHABLE,
-                    noAnswer.sentence() + (ofWrongKind.isEmpty() ? advice : ""));
         }
+        throw new CommandException(
+                AbstractClientCommand.UNREACHABLE,
+                summary + ": " + String.join(", ", problems) + ending);
     }
 
-    private ServerAnswer sendToRightKind(Server server, Call call, List<Server> ofWrongKind)
-            throws IOException {
-        ServerAnswer answer = sendTo(server.address(), call);
-        String mismatch = wrongServerFor(call, answer);
-        if (mismatch != null) {
-            ofWrongKind.add(server);
-            throw new IOException(mismatch);
-        }
-        return answer;
+    /** Returns advice if a refusal comes from a dashboard instead of a node, and otherwise null. */
+    static @Nullable String whyNoNode(ServerAnswer refusal) {
+        return !refusal.ok() && refusal.isOfDashboard()
+                ? "this is a dashboard; the command needs the address of a node, such as"
+                        + " localhost:9001"
+                : null;
     }
 
-    /** Says why this kind of server cannot answer the request; returns null if it can. */
-    static @Nullable String wrongServerFor(Call call, ServerAnswer answer) {
-        if (call.forDashboard() && answer.status() == NOT_FOUND && !answer.isOfDashboard()) {
-            return "this is no dashboard; the command needs its address, such as"
-                    + " localhost:8080";
-        }
-        if (call.forNode() && !answer.ok() && answer.isOfDashboard()) {
-            return "this is a dashboard; the command needs the address of a node, such as"
-                    + " localhost:9001";
-        }
-        return null;
-    }
-
-    ServerAnswer sendTo(String url, Call call) throws IOException {
-        try {
-            return new ServerAnswer(
-                    new Server(url, url),
-                    http.send(call.method(), url, call.path(), call.body(), timeout));
-        } catch (ClientException header) {
-            throw AbstractClientCommand.toCommandException(header);
-        }
+    private static @Nullable String whyNoDashboard(ServerAnswer refusal) {
+        return refusal.status() == NOT_FOUND && !refusal.isOfDashboard()
+                ? "this is no dashboard; the command needs its address, such as localhost:8080"
+                : null;
     }
 
     /**

@@ -1,7 +1,8 @@
 package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.api.MembersReport;
-import dev.minidynamo.client.ServerAnswer;
+import dev.minidynamo.client.NodeApi;
+import dev.minidynamo.client.NodeResult.Answered;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 
 import picocli.CommandLine.Command;
@@ -19,12 +20,9 @@ public final class NodesCommand extends AbstractRingCommand {
 
     @Override
     int run() {
-        ServerAnswer response = client().get(RING);
-        MembersReport ring = response.as(MembersReport.class);
-        if (!response.ok() || ring == null) {
-            return reportRefusal(response);
-        }
-        json(response.json());
+        Answered<MembersReport> response = client().askNode(NodeApi::members);
+        MembersReport ring = response.value();
+        json(response.answer().json());
         String row =
                 columnOf(ring.nodes().stream().map(MembersReport.Node::id), 6)
                         + columnOf(ring.nodes().stream().map(MembersReport.Node::addr), 28)

@@ -1,7 +1,7 @@
 package dev.minidynamo.cli.commands;
 
-import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.MembersReport;
+import dev.minidynamo.client.NodeApi;
 import dev.minidynamo.client.ServerAnswer;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 
@@ -14,7 +14,6 @@ import picocli.CommandLine.Parameters;
 import java.io.Console;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /** {@code nodes remove}: removes members from the ring. */
 @Command(
@@ -44,35 +43,27 @@ final class RemoveNodeCommand extends AbstractRingCommand {
     private boolean dryRun;
 
     @Override
-    int run() throws InterruptedException {
+    int run() {
         CommandClient client = client();
         if (dryRun) {
-            return printPlan(remove(client, ids, "&dry-run=true"));
+            return printPlan(
+                    client.askNode(node -> node.removeMembers(ids, dead, /* dryRun= */ true)));
         }
         if (dead && !yes && !confirm(System.console())) {
             printError("nothing was changed.");
             return FAILED;
         }
-        int status = OK;
         for (List<String> next : dead ? List.of(ids) : ids.stream().map(List::of).toList()) {
-            status = status == OK ? remove(client, next) : status;
+            remove(client, next);
         }
-        return status;
+        return OK;
     }
 
-    private ServerAnswer remove(
-            CommandClient client, List<String> members, String extraParameters) {
-        String names = members.stream().map(EncodedKey::encode).collect(Collectors.joining(","));
-        String path = RING + "/nodes/" + names + "?dead=" + dead + extraParameters;
-        return client.send(CommandClient.Call.of("DELETE", path));
-    }
-
-    private int remove(CommandClient client, List<String> members) throws InterruptedException {
-        List<MembersReport.Node> before = members(client);
-        ServerAnswer response = remove(client, members, "");
-        if (!response.ok()) {
-            return reportRefusal(response);
-        }
+    private void remove(CommandClient client, List<String> members) {
+        List<MembersReport.Node> before = client.askNode(NodeApi::members).value().nodes();
+        ServerAnswer response =
+                client.askNode(node -> node.removeMembers(members, dead, /* dryRun= */ false))
+                        .answer();
         // The client may know only the address of the leaving node, which ends soon. So it also
         // gets the addresses of the other members.
         before.stream()
@@ -87,9 +78,8 @@ final class RemoveNodeCommand extends AbstractRingCommand {
                                 + " copies."
                         : members.getFirst()
                                 + " is leaving the ring: it hands over its data, then ends.");
-        int status = awaitMoved(client);
+        awaitMoved(client);
         json(response.json());
-        return status;
     }
 
     private String names() {

@@ -1,7 +1,7 @@
 package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.api.EncodedKey;
-import dev.minidynamo.client.ServerAnswer;
+import dev.minidynamo.client.Polling;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -10,6 +10,7 @@ import picocli.CommandLine.Parameters;
 
 import tools.jackson.databind.JsonNode;
 
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 
@@ -25,7 +26,7 @@ public final class ScenarioCommand extends AbstractClientCommand {
      * How often the state of the scenario is requested. Steps take seconds, so each step is shown
      * without a noticeable delay.
      */
-    private static final long POLL_INTERVAL_MILLIS = 500;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     /** The names of the scenarios, for help and completion; a newer dashboard may have others. */
     public static final class Names implements Iterable<String> {
@@ -55,53 +56,51 @@ public final class ScenarioCommand extends AbstractClientCommand {
 
     @Mixin private final ClientOptions.Secret secret = new ClientOptions.Secret();
 
+    /** The number of steps that have been printed. */
+    private int shown;
+
     @Override
-    int run() throws InterruptedException {
+    int run() {
         CommandClient client =
                 new CommandClient(List.of(url), ClientOptions.TIMEOUT, secret.token());
-        String path = "/control/scenarios/" + EncodedKey.encode(name);
-        ServerAnswer started = client.send(CommandClient.Call.of("POST", path));
-        if (!started.ok()) {
-            return reportRefusal(started);
-        }
+        String path = "scenarios/" + EncodedKey.encode(name);
+        client.askDashboard("POST", path);
         ProgressLine progress = progressLine();
-        int shown = 0;
-        while (true) {
-            ServerAnswer response = client.get(path);
+        JsonNode report;
+        try {
+            report =
+                    Polling.every(POLL_INTERVAL)
+                            .until(
+                                    () -> client.askDashboard("GET", path).value(),
+                                    latest -> !printProgress(latest, progress));
+        } finally {
             progress.clear();
-            JsonNode report = response.json();
-            if (!response.ok() || !report.isObject()) {
-                return reportRefusal(response);
-            }
-            shown = printFinishedSteps(report.path("steps"), shown);
-            String state = report.path("state").asString("");
-            if (!state.equals("running")) {
-                json(report);
-                printEscaped(state + ": " + report.path("verdict").asString(""));
-                return state.equals("passed") ? OK : FAILED;
-            }
-            String currentStep = report.path("steps").path(shown).path("title").asString("...");
-            progress.text(
-                    "running (%d done): %s".formatted(shown, TerminalText.escape(currentStep)));
-            Thread.sleep(POLL_INTERVAL_MILLIS);
         }
+        String state = report.path("state").asString("");
+        json(report);
+        printEscaped(state + ": " + report.path("verdict").asString(""));
+        return state.equals("passed") ? OK : FAILED;
     }
 
     /**
-     * Prints the steps that have ended since the last call. Returns the total number of steps that
-     * have been printed so far.
+     * Prints the steps that have ended since the last call; returns whether the scenario still
+     * runs.
      */
-    private int printFinishedSteps(JsonNode steps, int shown) {
-        int next = shown;
-        while (!json
-                && next < steps.size()
-                && !steps.get(next).path("state").asString("").equals("RUNNING")) {
-            JsonNode step = steps.get(next);
+    private boolean printProgress(JsonNode report, ProgressLine progress) {
+        progress.clear();
+        JsonNode steps = report.path("steps");
+        while (shown < steps.size()
+                && !steps.get(shown).path("state").asString("").equals("RUNNING")) {
+            JsonNode step = steps.get(shown++);
             String state = step.path("state").asString("");
             printEscaped("%-7s %s".formatted(state, step.path("title").asString("")));
             step.path("evidence").forEach(fact -> printEscaped("        " + fact.asString("")));
-            next++;
         }
-        return next;
+        boolean running = report.path("state").asString("").equals("running");
+        if (running) {
+            String current = steps.path(shown).path("title").asString("...");
+            progress.text("running (%d done): %s".formatted(shown, TerminalText.escape(current)));
+        }
+        return running;
     }
 }

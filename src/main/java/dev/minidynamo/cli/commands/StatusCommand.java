@@ -4,13 +4,14 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 
 import dev.minidynamo.api.BuildVersion;
+import dev.minidynamo.api.LagEstimator;
+import dev.minidynamo.api.NodeCondition;
+import dev.minidynamo.api.NodeLag;
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.api.RingReport;
 import dev.minidynamo.api.SettledCheck;
+import dev.minidynamo.client.Polling;
 import dev.minidynamo.config.CommandException;
-import dev.minidynamo.dashboard.cluster.NodeCondition;
-import dev.minidynamo.dashboard.lag.LagEstimator;
-import dev.minidynamo.dashboard.lag.NodeLag;
 import dev.minidynamo.store.NodeProblem;
 import dev.minidynamo.store.hints.HintStatus;
 import dev.minidynamo.store.membership.SecondProcessAdvisor;
@@ -31,7 +32,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** {@code status}: shows the state of each node on one line, and can wait for a settled cluster. */
 @Command(
@@ -52,14 +55,46 @@ public final class StatusCommand extends AbstractRingCommand {
                     NodeProblem.UNREACHED);
 
     /**
-     * The default of {@code --timeout} during a wait, in which the next round asks again anyway.
+     * The default of {@code --timeout} for {@code /health}, which a running node answers within a
+     * second, and for all requests during a wait, in which the next round asks again anyway.
      */
-    private static final Duration ROUND_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(3);
 
     private static final Duration ROUND_PAUSE = Duration.ofMillis(200);
 
     /** The least time between two lines of progress, so that a falling count floods no log. */
     private static final Duration PROGRESS_PAUSE = Duration.ofSeconds(2);
+
+    /**
+     * A column of the table that shows a part of a node's report.
+     *
+     * @param field its name in the JSON
+     * @param format how a cell is printed, with the spaces before it
+     */
+    private record Column(
+            String field,
+            String title,
+            String format,
+            Function<NodeReport, @Nullable Object> value) {}
+
+    private static final List<Column> COLUMNS =
+            List.of(
+                    new Column("hints", "hints", " %8s", report -> report.hints().count()),
+                    new Column(
+                            "pulled",
+                            "pulled",
+                            " %12s",
+                            report -> report.antiEntropy().totalPulled()),
+                    new Column(
+                            "logBytes",
+                            "log bytes",
+                            " %12s",
+                            report -> report.store().log().bytes()),
+                    new Column(
+                            "version",
+                            "version",
+                            "  %s",
+                            report -> Objects.toString(report.build(), "unknown")));
 
     /** What {@code --json} prints. */
     record Result(List<Map<String, @Nullable Object>> nodes, boolean versionsDiffer) {}
@@ -78,12 +113,15 @@ public final class StatusCommand extends AbstractRingCommand {
                             + " no hints wait. The exit status is 1 if this takes longer.")
     private @Nullable Integer waitSeconds;
 
+    private List<String> shownProgress = List.of();
+    private long nextProgressNanos = System.nanoTime();
+
     @Override
-    int run() throws InterruptedException {
+    int run() {
         if (waitSeconds != null) {
             return awaitSettled(waitSeconds);
         }
-        ClusterSurvey survey = new ClusterSurvey(client());
+        ClusterSurvey survey = new ClusterSurvey(client(), shortTimeout());
         Result result = print(survey, SettledCheck.notReady(survey.reports().values()));
         json(result);
         List<@Nullable Object> states =
@@ -95,33 +133,43 @@ public final class StatusCommand extends AbstractRingCommand {
         return allUp && !survey.isUnauthorized() ? OK : FAILED;
     }
 
-    private int awaitSettled(int seconds) throws InterruptedException {
+    private int awaitSettled(int seconds) {
         if (seconds < 0) {
             throw CommandException.invalidValue(
                     "wait", "" + seconds, "a number of seconds, such as 60");
         }
-        CommandClient client =
-                new CommandClient(
-                        nodes.urls,
-                        isGiven("--timeout") ? nodes.timeout : ROUND_TIMEOUT,
-                        secret.token());
+        CommandClient client = new CommandClient(nodes.urls, shortTimeout(), secret.token());
         SettledCheck check = new SettledCheck();
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-        long nextProgress = System.nanoTime();
-        List<String> shown = List.of();
-        while (true) {
-            ClusterSurvey survey = new ClusterSurvey(client);
-            List<String> missing = survey.missing(check);
-            if (missing.isEmpty() || survey.isLockedOut() || System.nanoTime() - deadline >= 0) {
-                return endWait(survey, missing);
-            }
-            List<String> progress = withCauses(missing, survey);
-            if (!json && !progress.equals(shown) && System.nanoTime() - nextProgress >= 0) {
-                printError("waiting: " + String.join(" ", progress));
-                shown = progress;
-                nextProgress = System.nanoTime() + PROGRESS_PAUSE.toNanos();
-            }
-            Thread.sleep(ROUND_PAUSE);
+        Round last =
+                new Polling(Duration.ofSeconds(seconds), ROUND_PAUSE)
+                        .until(
+                                () -> {
+                                    ClusterSurvey survey =
+                                            new ClusterSurvey(client, shortTimeout());
+                                    return new Round(survey, survey.missing(check));
+                                },
+                                round -> {
+                                    boolean ends =
+                                            round.missing.isEmpty() || round.survey.isLockedOut();
+                                    if (!ends && !json && seconds > 0) {
+                                        printProgress(withCauses(round.missing, round.survey));
+                                    }
+                                    return ends;
+                                });
+        return endWait(last.survey, last.missing);
+    }
+
+    private record Round(ClusterSurvey survey, List<String> missing) {}
+
+    private Duration shortTimeout() {
+        return isGiven("--timeout") ? nodes.timeout : SHORT_TIMEOUT;
+    }
+
+    private void printProgress(List<String> progress) {
+        if (!progress.equals(shownProgress) && System.nanoTime() - nextProgressNanos >= 0) {
+            printError("waiting: " + String.join(" ", progress));
+            shownProgress = progress;
+            nextProgressNanos = System.nanoTime() + PROGRESS_PAUSE.toNanos();
         }
     }
 
@@ -288,10 +336,8 @@ public final class StatusCommand extends AbstractRingCommand {
         row.put("id", id);
         row.put("url", url);
         row.put("state", state);
-        row.put("hints", report == null ? null : report.hints().count());
-        row.put("pulled", report == null ? null : report.antiEntropy().totalPulled());
-        row.put("logBytes", report == null ? null : report.store().log().bytes());
-        row.put("version", report == null ? null : Objects.toString(report.build(), "unknown"));
+        COLUMNS.forEach(column ->
+                row.put(column.field, report == null ? null : column.value.apply(report)));
         return row;
     }
 
@@ -299,10 +345,12 @@ public final class StatusCommand extends AbstractRingCommand {
         String format =
                 columnOf(rows.stream().map(row -> "" + row.get("id")), 6)
                         + columnOf(rows.stream().map(row -> "" + row.get("url")), 28)
-                        + "%-12s %8s %12s %12s  %s";
-        printEscaped(
-                format.formatted(
-                        "node", "address", "state", "hints", "pulled", "log bytes", "version"));
+                        + "%-12s"
+                        + COLUMNS.stream().map(Column::format).collect(Collectors.joining());
+        Stream<String> titles =
+                Stream.concat(
+                        Stream.of("node", "address", "state"), COLUMNS.stream().map(Column::title));
+        printEscaped(format.formatted(titles.toArray()));
         for (Map<String, @Nullable Object> row : rows) {
             Map<String, @Nullable Object> shown = new LinkedHashMap<>(row);
             shown.put("url", Member.shown(String.valueOf(row.get("url"))));

@@ -1,5 +1,6 @@
 package dev.minidynamo.dashboard.cluster;
 
+import dev.minidynamo.api.NodeCondition;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot.Link;
 import dev.minidynamo.store.NodeProblem;
 import dev.minidynamo.store.hints.HintStatus;

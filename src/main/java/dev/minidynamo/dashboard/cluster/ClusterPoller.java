@@ -1,8 +1,9 @@
 package dev.minidynamo.dashboard.cluster;
 
 import dev.minidynamo.api.NodeReport;
-import dev.minidynamo.api.RingReport;
+import dev.minidynamo.client.AllNodes;
 import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.client.Polling;
 import dev.minidynamo.dashboard.copies.CopyPoller;
 import dev.minidynamo.process.NodeProcessView;
 import dev.minidynamo.process.ProcessState;
@@ -20,14 +21,12 @@ import org.springframework.stereotype.Component;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -58,12 +57,6 @@ public final class ClusterPoller {
      * busy machine, because it has to load classes.
      */
     private static final Duration FIRST_REPORT_TIMEOUT = Duration.ofSeconds(20);
-
-    /**
-     * The pause between two attempts, so that a node that refuses connections is not polled in a
-     * busy loop.
-     */
-    private static final Duration RETRY_PAUSE = Duration.ofMillis(50);
 
     private final Ring ring;
     private final NodeClient http;
@@ -117,10 +110,12 @@ public final class ClusterPoller {
 
     /** Polls until a snapshot meets a condition, or the time is over. Returns the last snapshot. */
     public ClusterSnapshot pollUntil(Predicate<ClusterSnapshot> condition, Duration timeout) {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        while (!condition.test(snapshot) && System.nanoTime() - deadline < 0) {
-            LockSupport.parkNanos(RETRY_PAUSE.toNanos());
-            look();
+        if (!condition.test(snapshot)) {
+            Polling.atMost(timeout)
+                    .until(() -> {
+                        look();
+                        return condition.test(snapshot);
+                    });
         }
         return snapshot;
     }
@@ -152,12 +147,12 @@ public final class ClusterPoller {
     public synchronized void look() {
         pollRequested.set(false);
         Map<NodeId, NodeReport> reports = new ConcurrentHashMap<>();
-        try (ExecutorService threads = Executors.newCachedThreadPool()) {
-            for (NodeProcessView node : supervisor.views()) {
-                threads.execute(() -> pollStatus(node, reports));
-                threads.execute(() -> pollCopies(node));
-            }
+        List<Runnable> requests = new ArrayList<>();
+        for (NodeProcessView node : supervisor.views()) {
+            requests.add(() -> pollStatus(node, reports));
+            requests.add(() -> pollCopies(node));
         }
+        AllNodes.forEach(requests, Runnable::run);
         followRing(reports);
         ClusterSnapshot assembled = assemble(reports);
         snapshot = assembled;
@@ -181,8 +176,7 @@ public final class ClusterPoller {
         }
         try {
             Membership next =
-                    http.getJson(newest.address(), "/debug/ring", RingReport.class, TIMEOUT)
-                            .members();
+                    http.at(newest.server(), TIMEOUT).ring().orThrow(IOException::new).members();
             if (next.config().cluster().equals(now.config().cluster())) {
                 ring.replaceWith(new Ring(next));
                 supervisor.updateMembers(next);
@@ -205,7 +199,7 @@ public final class ClusterPoller {
     }
 
     private void pollStatus(NodeProcessView node, Map<NodeId, NodeReport> reports) {
-        NodeReport report = http.status(node.address(), TIMEOUT);
+        NodeReport report = http.at(node.server(), TIMEOUT).status().orNull();
         if (report != null) {
             reports.put(node.id(), report);
         }

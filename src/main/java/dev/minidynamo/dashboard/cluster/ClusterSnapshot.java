@@ -1,9 +1,10 @@
 package dev.minidynamo.dashboard.cluster;
 
+import dev.minidynamo.api.LagEstimator;
+import dev.minidynamo.api.NodeCondition;
+import dev.minidynamo.api.NodeLag;
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.dashboard.copies.ClusterCopies;
-import dev.minidynamo.dashboard.lag.LagEstimator;
-import dev.minidynamo.dashboard.lag.NodeLag;
 import dev.minidynamo.process.ProcessState;
 import dev.minidynamo.store.ClusterStanding;
 import dev.minidynamo.store.model.ClusterConfig;

@@ -1,6 +1,7 @@
 package dev.minidynamo.dashboard.cluster;
 
-import dev.minidynamo.dashboard.lag.NodeLag;
+import dev.minidynamo.api.NodeCondition;
+import dev.minidynamo.api.NodeLag;
 import dev.minidynamo.process.NodeProcessEvent;
 import dev.minidynamo.process.ProcessState;
 

@@ -1,6 +1,7 @@
 package dev.minidynamo.dashboard.cluster;
 
 import dev.minidynamo.api.LocalCopiesReport;
+import dev.minidynamo.api.NodeCondition;
 import dev.minidynamo.api.NodeReport;
 
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package dev.minidynamo.dashboard.cluster;
 
+import dev.minidynamo.api.NodeCondition;
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.store.storage.StoreStatus;
 

@@ -1,10 +1,11 @@
 package dev.minidynamo.dashboard.cluster;
 
 import dev.minidynamo.api.JsonMapping;
+import dev.minidynamo.api.LagEstimator;
+import dev.minidynamo.api.NodeCondition;
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.Server;
-import dev.minidynamo.dashboard.lag.LagEstimator;
 import dev.minidynamo.process.NodeProcessView;
 import dev.minidynamo.store.NodeEvent;
 import dev.minidynamo.store.model.NodeId;
@@ -125,6 +126,6 @@ public record NodeSnapshot(
 
     /** Returns the node's name and address, for a {@link KeyClient}. */
     public Server server() {
-        return new Server(id(), view.address());
+        return view.server();
     }
 }

@@ -1,7 +1,8 @@
 package dev.minidynamo.dashboard.cluster;
 
+import dev.minidynamo.api.NodeCondition;
+import dev.minidynamo.api.NodeLag;
 import dev.minidynamo.dashboard.cluster.EventTimeline.Event;
-import dev.minidynamo.dashboard.lag.NodeLag;
 
 import java.util.EnumMap;
 import java.util.List;

@@ -119,11 +119,9 @@ public class ConsoleService {
         if (nodes.isEmpty()) {
             throw new IOException("No node answers.");
         }
-        return http.getJson(
-                nodes.getFirst().view().address(),
-                "/debug/explain?key=" + key.encoded(),
-                KeyReplicasReport.class,
-                QUERY_TIMEOUT);
+        return http.at(nodes.getFirst().server(), QUERY_TIMEOUT)
+                .replicas(key)
+                .orThrow(IOException::new);
     }
 
     /** Returns a page of the hints that {@code node} keeps for {@code target}. */
@@ -133,10 +131,9 @@ public class ConsoleService {
                         .node(node)
                         .filter(NodeSnapshot::answering)
                         .orElseThrow(() -> new IOException(node + " does not answer."));
-        String path =
-                "/copies/hints?target=%s&cursor=%s"
-                        .formatted(EncodedKey.encode(target), EncodedKey.encode(cursor));
-        return http.getJson(keeper.view().address(), path, HintPage.class, QUERY_TIMEOUT);
+        return http.at(keeper.server(), QUERY_TIMEOUT)
+                .hints(target, cursor)
+                .orThrow(IOException::new);
     }
 
     /** Stores sample keys through healthy nodes; returns the number of stored keys. */

@@ -1,8 +1,9 @@
 package dev.minidynamo.dashboard.control;
 
+import dev.minidynamo.client.AllNodes;
+import dev.minidynamo.client.NodeApi.LinkRule;
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.client.NodeClient.Body;
-import dev.minidynamo.client.NodeClient.Response;
+import dev.minidynamo.client.NodeResult;
 import dev.minidynamo.process.ControlException;
 import dev.minidynamo.process.LinkFaultRequest;
 import dev.minidynamo.process.NodeProcessView;
@@ -12,10 +13,9 @@ import dev.minidynamo.store.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Tells nodes to disturb their links, or to stop disturbing them. */
 final class LinkFaultSender {
@@ -25,9 +25,6 @@ final class LinkFaultSender {
      * the faults of other links.
      */
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
-
-    /** The body of {@code POST /admin/links}. */
-    record Rule(NodeId peer, boolean drop, int delayMillis, int lossPercent, int seconds) {}
 
     private final ProcessSupervisor supervisor;
     private final NodeClient http;
@@ -44,51 +41,40 @@ final class LinkFaultSender {
     void put(LinkFaultRequest fault) {
         NodeProcessView a = supervisor.node(fault.a()).view();
         NodeProcessView b = supervisor.node(fault.b()).view();
-        String failureOfA = send("POST", a, rule(b, fault));
-        String failureOfB = send("POST", b, rule(a, fault));
-        if (failureOfA != null && failureOfB != null) {
-            throw new ControlException(failureOfA + " " + failureOfB);
+        Map<NodeProcessView, String> failures =
+                AllNodes.ask(
+                        List.of(a, b),
+                        node -> {
+                            NodeId peer = node.equals(a) ? b.id() : a.id();
+                            LinkRule rule =
+                                    new LinkRule(
+                                            peer,
+                                            fault.drop(),
+                                            fault.delayMillis(),
+                                            fault.lossPercent(),
+                                            fault.seconds());
+                            return problem(
+                                    node, http.at(node.server(), TIMEOUT).putLinkFault(rule));
+                        });
+        if (failures.size() == 2) {
+            throw new ControlException(String.join(" ", failures.values()));
         }
-    }
-
-    private static Body rule(NodeProcessView peer, LinkFaultRequest fault) {
-        return Body.json(
-                new Rule(
-                        peer.id(),
-                        fault.drop(),
-                        fault.delayMillis(),
-                        fault.lossPercent(),
-                        fault.seconds()));
     }
 
     /** Ends the faults of all links; returns a sentence for each node that did not confirm it. */
     List<String> clear() {
-        List<String> failures = new ArrayList<>();
-        for (NodeProcessView node : supervisor.views()) {
-            String failure = send("DELETE", node, null);
-            if (failure != null
-                    && node.state() != ProcessState.STARTING) { // a new process has no faults
-                failures.add(failure);
-            }
-        }
-        return failures;
+        Map<NodeProcessView, String> failures =
+                AllNodes.ask(
+                        supervisor.views(),
+                        node -> problem(node, http.at(node.server(), TIMEOUT).clearLinkFaults()));
+        // A new process has no faults.
+        failures.keySet().removeIf(node -> node.state() == ProcessState.STARTING);
+        return List.copyOf(failures.values());
     }
 
-    /**
-     * Sends a request about link faults to a node. Returns null if the node accepted it, or else
-     * the reason.
-     */
-    private @Nullable String send(String method, NodeProcessView node, @Nullable Body rule) {
-        try {
-            Response response = http.send(method, node.address(), "/admin/links", rule, TIMEOUT);
-            if (response.ok()) {
-                return null;
-            }
-            return response.status() == 404
-                    ? node.id() + " was started without fault injection."
-                    : node.id() + " refused the fault with status " + response.status() + ".";
-        } catch (IOException e) {
-            return node.id() + " did not answer.";
-        }
+    private static @Nullable String problem(NodeProcessView node, NodeResult<?> result) {
+        return result.isRefusedWith(404)
+                ? node.id() + " was started without fault injection."
+                : result.problem();
     }
 }

@@ -1,9 +1,9 @@
 package dev.minidynamo.dashboard.control;
 
 import dev.minidynamo.api.MembersReport.Move;
+import dev.minidynamo.api.NodeCondition;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.live.RingGeometry;
 import dev.minidynamo.store.model.ClusterConfig.Member;

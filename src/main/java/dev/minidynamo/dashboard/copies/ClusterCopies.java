@@ -1,5 +1,6 @@
 package dev.minidynamo.dashboard.copies;
 
+import dev.minidynamo.api.LagEstimator;
 import dev.minidynamo.api.ScenarioKeyNames;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
@@ -15,8 +16,8 @@ import java.util.function.Predicate;
  *
  * @param rows the keys of the table, in its order
  */
-public record ClusterCopies(
-        Map<NodeId, LatestNodeCopiesReport> nodes, List<KeyCopyComparison> rows) {
+public record ClusterCopies(Map<NodeId, LatestNodeCopiesReport> nodes, List<KeyCopyComparison> rows)
+        implements LagEstimator.TableCopies {
 
     public static final ClusterCopies NONE = new ClusterCopies(Map.of(), List.of());
 
@@ -55,6 +56,7 @@ public record ClusterCopies(
      * Returns the number of rows whose key this node owns but for which it is known to lack a
      * write.
      */
+    @Override
     public long rowsLackedBy(NodeId node) {
         return rows.stream()
                 .filter(row -> row.owners().contains(node))
@@ -67,6 +69,7 @@ public record ClusterCopies(
      * Counts the hints for {@code node} that duplicate a key. A key of the table with three hints
      * for this node contributes two.
      */
+    @Override
     public long repeatedHintsFor(NodeId node) {
         return rows.stream()
                 .flatMap(row ->

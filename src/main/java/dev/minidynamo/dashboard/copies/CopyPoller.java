@@ -1,10 +1,9 @@
 package dev.minidynamo.dashboard.copies;
 
-import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.api.LocalCopiesReport;
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.client.NodeClient.Body;
-import dev.minidynamo.client.NodeClient.Response;
+import dev.minidynamo.client.NodeResult;
+import dev.minidynamo.client.Server;
 import dev.minidynamo.dashboard.copies.LatestNodeCopiesReport.Status;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
@@ -12,7 +11,6 @@ import dev.minidynamo.store.ring.Ring;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -63,26 +61,18 @@ public final class CopyPoller {
     /** Asks one node, and waits for its answer. */
     public void poll(NodeId node, String address, Duration timeout) {
         long now = System.currentTimeMillis();
-        Body query = Body.of("application/json", JsonMapping.MAPPER.writeValueAsString(query()));
-        try {
-            Response response = http.send("POST", address, "/copies", query, timeout);
-            update(
-                    node,
-                    now,
-                    response.ok() ? response.as(LocalCopiesReport.class) : null,
-                    failure(response));
-        } catch (IOException e) {
-            update(node, now, null, Status.SILENT);
-        }
+        NodeResult<LocalCopiesReport> result =
+                http.at(new Server(node.value(), address), timeout).copies(query());
+        update(
+                node,
+                now,
+                result.orNull(),
+                result.isRefusedWith(401) ? Status.UNAUTHORIZED : Status.SILENT);
     }
 
     /** Drops what a node has reported. */
     public synchronized void forget(NodeId node) {
         nodes.remove(node);
-    }
-
-    private static Status failure(Response response) {
-        return response.status() == 401 ? Status.UNAUTHORIZED : Status.SILENT;
     }
 
     synchronized LocalCopiesReport.Query query() {

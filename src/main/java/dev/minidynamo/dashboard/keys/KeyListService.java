@@ -1,10 +1,11 @@
 package dev.minidynamo.dashboard.keys;
 
-import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.api.NodeReport;
+import dev.minidynamo.client.AllNodes;
+import dev.minidynamo.client.NodeApi;
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.client.NodeClient.Body;
-import dev.minidynamo.client.NodeClient.Response;
+import dev.minidynamo.client.NodeResult;
+import dev.minidynamo.client.Server;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
@@ -15,13 +16,10 @@ import dev.minidynamo.store.storage.index.KeyFolderQuery;
 
 import org.springframework.stereotype.Service;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 
 /** Makes the list of the page Keys from what each node counts of its own copies. */
 @Service
@@ -88,10 +86,9 @@ public class KeyListService {
         long atMillis = System.currentTimeMillis();
         long sinceMillis = CountContext.sinceMillis(snapshot);
         Answers answers = new Answers();
-        try (ExecutorService threads = Executors.newCachedThreadPool()) {
-            snapshot.running()
-                    .forEach(node -> threads.execute(() -> ask(node, query, sinceMillis, answers)));
-        }
+        AllNodes.forEach(
+                snapshot.running().map(NodeSnapshot::server).toList(),
+                node -> ask(node, query, sinceMillis, answers));
         Set<String> counted = answers.pages.keySet();
         boolean quorum = hasEveryWrite(snapshot, counted);
         KeyListing listing;
@@ -115,30 +112,19 @@ public class KeyListService {
                 answers.failed || listing.hasPending());
     }
 
-    private void ask(NodeSnapshot node, KeyFolderQuery query, long sinceMillis, Answers answers) {
-        Body body = Body.of("application/json", JsonMapping.MAPPER.writeValueAsString(query));
-        try {
-            Response answer =
-                    http.send(
-                            "POST",
-                            node.view().address(),
-                            "/copies/folders?since=" + sinceMillis,
-                            body,
-                            COUNT_TIMEOUT);
-            KeyFolderPage page = answer.ok() ? answer.as(KeyFolderPage.class) : null;
-            if (page != null) {
-                answers.pages.put(node.id(), page);
-                NodeReport report = http.status(node.view().address(), COUNT_TIMEOUT);
+    private void ask(Server node, KeyFolderQuery query, long sinceMillis, Answers answers) {
+        NodeApi api = http.at(node, COUNT_TIMEOUT);
+        switch (api.folders(query, sinceMillis)) {
+            case NodeResult.Answered<KeyFolderPage> page -> {
+                answers.pages.put(node.name(), page.value());
+                NodeReport report = api.status().orNull();
                 if (report != null) {
-                    answers.afterwards.put(node.id(), report);
+                    answers.afterwards.put(node.name(), report);
                 }
-            } else if (answer.isUnavailable()) {
-                answers.failed = true;
-            } else {
-                answers.refusing.add(node.id());
             }
-        } catch (IOException noAnswer) {
-            answers.failed = true;
+            case NodeResult.Refused<?> refused when !refused.answer().http().isUnavailable() ->
+                    answers.refusing.add(node.name());
+            default -> answers.failed = true;
         }
     }
 

@@ -7,6 +7,7 @@ import static java.net.HttpURLConnection.HTTP_UNAVAILABLE;
 import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.api.KeyPage;
+import dev.minidynamo.client.AllNodes;
 import dev.minidynamo.client.ClientException;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
@@ -31,8 +32,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -115,14 +114,12 @@ public class KeysService {
         // Live.
         CopyPoller copies = new CopyPoller(http);
         keys.forEach(copies::choose);
-        try (ExecutorService threads = Executors.newCachedThreadPool()) {
-            snapshot.nodes().stream()
-                    .filter(NodeSnapshot::answering)
-                    .map(NodeSnapshot::view)
-                    .forEach(node ->
-                            threads.execute(
-                                    () -> copies.poll(node.id(), node.address(), COPIES_TIMEOUT)));
-        }
+        AllNodes.forEach(
+                snapshot.nodes().stream()
+                        .filter(NodeSnapshot::answering)
+                        .map(NodeSnapshot::view)
+                        .toList(),
+                node -> copies.poll(node.id(), node.address(), COPIES_TIMEOUT));
         ClusterCopies all =
                 copies.assemble(
                         snapshot.shown().ids(),

@@ -1,5 +1,6 @@
 package dev.minidynamo.dashboard.lag;
 
+import dev.minidynamo.api.NodeLag;
 import dev.minidynamo.store.storage.index.KeyFolderPage.Tally;
 
 import org.jspecify.annotations.Nullable;

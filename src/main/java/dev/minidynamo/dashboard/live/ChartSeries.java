@@ -1,10 +1,10 @@
 package dev.minidynamo.dashboard.live;
 
+import dev.minidynamo.api.NodeLag;
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NetworkSplit;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.dashboard.lag.NodeLag;
 import dev.minidynamo.store.coordinator.CoordinatorStatus;
 import dev.minidynamo.store.coordinator.CoordinatorStatus.Latency;
 

@@ -1,13 +1,13 @@
 package dev.minidynamo.dashboard.live;
 
 import dev.minidynamo.api.LocalCopiesReport;
+import dev.minidynamo.api.NodeCondition;
+import dev.minidynamo.api.NodeLag;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NetworkSplit;
-import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeStart;
-import dev.minidynamo.dashboard.lag.NodeLag;
 
 import java.util.ArrayList;
 import java.util.List;

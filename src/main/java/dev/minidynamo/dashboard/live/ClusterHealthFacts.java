@@ -1,9 +1,9 @@
 package dev.minidynamo.dashboard.live;
 
+import dev.minidynamo.api.NodeLag;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.dashboard.lag.NodeLag;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.minidynamo.dashboard.live;
 
 import dev.minidynamo.api.LocalCopiesReport;
+import dev.minidynamo.api.NodeLag;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeStart;
 import dev.minidynamo.dashboard.copies.LatestNodeCopiesReport;
-import dev.minidynamo.dashboard.lag.NodeLag;
 import dev.minidynamo.dashboard.live.Measure.Weight;
 import dev.minidynamo.store.hints.HintStatus;
 import dev.minidynamo.store.storage.SetAsideStatus;

@@ -1,8 +1,8 @@
 package dev.minidynamo.dashboard.live;
 
 import dev.minidynamo.api.LocalCopiesReport;
+import dev.minidynamo.api.NodeCondition;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.copies.ClusterCopies;
 import dev.minidynamo.dashboard.copies.LatestNodeCopiesReport;

@@ -1,12 +1,12 @@
 package dev.minidynamo.dashboard.live;
 
 import dev.minidynamo.api.LocalCopiesReport;
+import dev.minidynamo.api.NodeLag;
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeRoom;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.dashboard.lag.NodeLag;
 import dev.minidynamo.store.antientropy.AntiEntropyStatus;
 import dev.minidynamo.store.storage.StoreStatus;
 

@@ -1,9 +1,9 @@
 package dev.minidynamo.dashboard.live;
 
+import dev.minidynamo.api.NodeLag;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NetworkSplit;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.dashboard.lag.NodeLag;
 import dev.minidynamo.process.ProcessState;
 
 import java.util.ArrayList;

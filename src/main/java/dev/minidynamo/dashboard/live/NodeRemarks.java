@@ -1,9 +1,9 @@
 package dev.minidynamo.dashboard.live;
 
+import dev.minidynamo.api.NodeCondition;
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ring.Ring;

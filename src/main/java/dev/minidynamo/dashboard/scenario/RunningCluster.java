@@ -6,7 +6,10 @@ import dev.minidynamo.api.KeyReplicasReport;
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.api.SettledCheck;
 import dev.minidynamo.client.ConditionHeader;
+import dev.minidynamo.client.NodeApi;
 import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.client.NodeResult;
+import dev.minidynamo.client.Polling;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
@@ -29,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -58,8 +62,8 @@ final class RunningCluster implements ScenarioCluster {
     private final ControlService control;
     private final AddedNodeFile addedNodeFile;
 
-    /** The temporary settings of this scenario: the JSON that every node gets, by path. */
-    private final Map<String, Record> settings = new LinkedHashMap<>();
+    /** The temporary settings of this scenario: the request that every node gets, by its kind. */
+    private final Map<Class<?>, Function<NodeApi, NodeResult<?>>> settings = new LinkedHashMap<>();
 
     private final List<LinkFaultRequest> cuts = new ArrayList<>();
     private String addedNode = "";
@@ -126,7 +130,7 @@ final class RunningCluster implements ScenarioCluster {
 
     @Override
     public void takeSnapshot(String node) {
-        String _ = control.maintain(node, "snapshot");
+        String _ = control.maintain(node, NodeApi::snapshot);
     }
 
     @Override
@@ -254,42 +258,39 @@ final class RunningCluster implements ScenarioCluster {
      * there are still failures after {@link #RETRY_TIMEOUT}.
      */
     private static void retry(Supplier<List<String>> attempt) throws InterruptedException {
-        long deadline = System.nanoTime() + RETRY_TIMEOUT.toNanos();
-        for (List<String> failures = attempt.get(); !failures.isEmpty(); failures = attempt.get()) {
-            if (System.nanoTime() > deadline) {
-                throw new ScenarioFailedException(String.join(" ", failures));
+        List<String> failures = Polling.atMost(RETRY_TIMEOUT).until(attempt, List::isEmpty);
+        if (!failures.isEmpty()) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
             }
-            Thread.sleep(100);
+            throw new ScenarioFailedException(String.join(" ", failures));
         }
     }
 
     @Override
     public void setAntiEntropyEnabled(boolean enabled) throws InterruptedException {
-        applySetting(ControlService.ANTI_ENTROPY, new AntiEntropyCommand(enabled, SETTING_SECONDS));
+        AntiEntropyCommand command = new AntiEntropyCommand(enabled, SETTING_SECONDS);
+        settings.put(AntiEntropyCommand.class, node -> node.setAntiEntropy(command));
+        resendSettings();
     }
 
     @Override
     public void setHintDeliveryEnabled(boolean enabled) throws InterruptedException {
-        applySetting(ControlService.HINTS, new HintCommand(!enabled, SETTING_SECONDS));
-    }
-
-    private void applySetting(String path, Record command) throws InterruptedException {
-        settings.put(path, command);
+        HintCommand command = new HintCommand(!enabled, SETTING_SECONDS);
+        settings.put(HintCommand.class, node -> node.setHintDelivery(command));
         resendSettings();
     }
 
     @Override
     public void resendSettings() throws InterruptedException {
-        for (Map.Entry<String, Record> setting : settings.entrySet()) {
-            retry(() -> control.sendToRunningNodes("POST", setting.getKey(), setting.getValue()));
+        for (Function<NodeApi, NodeResult<?>> setting : settings.values()) {
+            retry(() -> control.sendToRunningNodes(setting));
         }
     }
 
     @Override
     public void dropHints(String target) throws InterruptedException {
-        retry(() ->
-                control.sendToRunningNodes(
-                        "DELETE", ControlService.HINTS + "?target=" + target, null));
+        retry(() -> control.sendToRunningNodes(node -> node.dropHints(target)));
     }
 
     @Override

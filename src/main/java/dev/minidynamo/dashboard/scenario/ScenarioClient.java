@@ -7,6 +7,7 @@ import dev.minidynamo.api.KeyReplicasReport;
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.api.RequestOutcome;
 import dev.minidynamo.api.SiblingValue;
+import dev.minidynamo.client.AllNodes;
 import dev.minidynamo.client.ClientException;
 import dev.minidynamo.client.ConditionHeader;
 import dev.minidynamo.client.KeyClient;
@@ -25,7 +26,6 @@ import dev.minidynamo.store.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -61,8 +61,8 @@ final class ScenarioClient {
         this.http = http;
     }
 
-    private String address(String node) {
-        return supervisor.node(new NodeId(node)).view().address();
+    private Server server(String node) {
+        return supervisor.node(new NodeId(node)).view().server();
     }
 
     private Response send(
@@ -70,8 +70,7 @@ final class ScenarioClient {
             KeyLine request,
             KeyQuery query,
             @Nullable ConditionHeader condition) {
-        return KeyClient.ofNode(
-                        http, new Server(coordinator, address(coordinator)), REQUEST_TIMEOUT)
+        return KeyClient.ofNode(http, server(coordinator), REQUEST_TIMEOUT)
                 .send(request, query.explained(), condition)
                 .http();
     }
@@ -165,26 +164,24 @@ final class ScenarioClient {
     }
 
     List<KeyReplicasReport.Replica> inspect(String coordinator, String key) {
-        String path = "/debug/explain?key=" + EncodedKey.encode(key);
-        try {
-            return http.getJson(
-                            address(coordinator), path, KeyReplicasReport.class, REQUEST_TIMEOUT)
-                    .replicas();
-        } catch (IOException e) {
-            throw new ScenarioFailedException(
-                    coordinator + " did not say which replicas hold " + key + ".");
-        }
+        String failure = coordinator + " did not say which replicas hold " + key + ".";
+        return http.at(server(coordinator), REQUEST_TIMEOUT)
+                .replicas(EncodedKey.of(Key.utf8(key)))
+                .orThrow(_ -> new ScenarioFailedException(failure))
+                .replicas();
     }
 
     Map<String, NodeReport> reports() {
+        List<Server> nodes =
+                supervisor.views().stream()
+                        .filter(node ->
+                                node.state() == ProcessState.UP
+                                        || node.state() == ProcessState.UNKNOWN)
+                        .map(NodeProcessView::server)
+                        .toList();
         Map<String, NodeReport> reports = new LinkedHashMap<>();
-        for (NodeProcessView node : supervisor.views()) {
-            boolean asked = node.state() == ProcessState.UP || node.state() == ProcessState.UNKNOWN;
-            NodeReport report = asked ? http.status(node.address(), STATUS_TIMEOUT) : null;
-            if (report != null) {
-                reports.put(node.id().value(), report);
-            }
-        }
+        AllNodes.ask(nodes, node -> http.at(node, STATUS_TIMEOUT).status().orNull())
+                .forEach((node, report) -> reports.put(node.name(), report));
         return reports;
     }
 }

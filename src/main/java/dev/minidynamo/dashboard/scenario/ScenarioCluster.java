@@ -5,6 +5,7 @@ import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.api.RequestOutcome;
 import dev.minidynamo.api.SettledCheck;
 import dev.minidynamo.client.ConditionHeader;
+import dev.minidynamo.client.Polling;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeStart;
 import dev.minidynamo.process.NodeProcessControl;
@@ -230,13 +231,16 @@ interface ScenarioCluster {
      */
     default long await(String what, BooleanSupplier condition) throws InterruptedException {
         long start = System.nanoTime();
-        for (String reason = whyNot(condition); reason != null; reason = whyNot(condition)) {
-            if (System.nanoTime() - start > timeout().toNanos()) {
-                String time = DisplayFormat.duration(timeout().toMillis());
-                throw new ScenarioFailedException(
-                        "After " + time + ", still waiting for " + what + "." + reason);
+        Optional<String> reason =
+                Polling.atMost(timeout())
+                        .until(() -> Optional.ofNullable(whyNot(condition)), Optional::isEmpty);
+        if (reason.isPresent()) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
             }
-            Thread.sleep(50);
+            String time = DisplayFormat.duration(timeout().toMillis());
+            throw new ScenarioFailedException(
+                    "After " + time + ", still waiting for " + what + "." + reason.get());
         }
         return (System.nanoTime() - start) / Clock.NANOS_PER_MILLI;
     }

@@ -45,8 +45,8 @@ class JoinTest extends CommandLineFixture {
     void aJoinFailsIfNoSeedAnswers() {
         assertThat(join("n4", "127.0.0.1:1,127.0.0.1:2")).isEqualTo(1);
         assertOneSentence(
-                "no cluster to join was found: no answer from 127.0.0.1:1, no answer from"
-                        + " 127.0.0.1:2.");
+                "no cluster to join was found: no answer from 127.0.0.1:1 (connection refused), no"
+                        + " answer from 127.0.0.1:2 (connection refused).");
         assertThat(folder).isEmptyDirectory();
     }
 

@@ -17,6 +17,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.BrokenBarrierException;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.IntUnaryOperator;
 
 /** What one round of {@code status --wait} finds missing. */
 class ClusterSurveyTest {
@@ -26,7 +31,7 @@ class ClusterSurveyTest {
     private List<String> missingAt(KeyValueStub node) {
         CommandClient client =
                 new CommandClient(List.of(node.uri().toString()), Duration.ofSeconds(30), null);
-        return new ClusterSurvey(client).missing(check);
+        return new ClusterSurvey(client, client.timeout()).missing(check);
     }
 
     @Test
@@ -44,6 +49,38 @@ class ClusterSurveyTest {
 
         assertThat(check.missing(members, List.of(n1, keeper)))
                 .containsExactly("n2 keeps 3 hints for n1.");
+    }
+
+    /** Neither member answers before both have been asked. */
+    @Test
+    void theMembersAreAskedAtTheSameTime() throws IOException {
+        CyclicBarrier bothAsked = new CyclicBarrier(2);
+        IntUnaryOperator together =
+                _ -> {
+                    try {
+                        bothAsked.await(10, TimeUnit.SECONDS);
+                        return 200;
+                    } catch (InterruptedException | BrokenBarrierException | TimeoutException e) {
+                        return 500;
+                    }
+                };
+        try (KeyValueStub given = new KeyValueStub(_ -> 200);
+                KeyValueStub n2 = new KeyValueStub(together);
+                KeyValueStub n3 = new KeyValueStub(together)) {
+            given.answerWith(
+                    """
+                    {"nodes": [{"id": "n2", "address": "%s"}, {"id": "n3", "address": "%s"}]}
+                    """
+                            .formatted(n2.uri().getAuthority(), n3.uri().getAuthority()));
+            CommandClient client =
+                    new CommandClient(
+                            List.of(given.uri().toString()), Duration.ofSeconds(30), null);
+
+            ClusterSurvey survey = new ClusterSurvey(client, client.timeout());
+
+            assertThat(survey.state("n2", n2.uri().toString())).isEqualTo("up");
+            assertThat(bothAsked.isBroken()).isFalse();
+        }
     }
 
     @Test

@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard.bigscreen;
 
-import static dev.minidynamo.dashboard.cluster.NodeCondition.DOWN;
-import static dev.minidynamo.dashboard.cluster.NodeCondition.UP;
+import static dev.minidynamo.api.NodeCondition.DOWN;
+import static dev.minidynamo.api.NodeCondition.UP;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.NOW;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.cut;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.healthy;

@@ -7,6 +7,7 @@ import static dev.minidynamo.dashboard.cluster.SampleSnapshots.told;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.api.NodeCondition;
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot.Link;
 import dev.minidynamo.dashboard.live.ClusterHealthFacts;

@@ -1,8 +1,8 @@
 package dev.minidynamo.dashboard.cluster;
 
-import static dev.minidynamo.dashboard.cluster.NodeCondition.DOWN;
-import static dev.minidynamo.dashboard.cluster.NodeCondition.STARTING;
-import static dev.minidynamo.dashboard.cluster.NodeCondition.UP;
+import static dev.minidynamo.api.NodeCondition.DOWN;
+import static dev.minidynamo.api.NodeCondition.STARTING;
+import static dev.minidynamo.api.NodeCondition.UP;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.NOW;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.healthy;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.snapshot;
@@ -10,6 +10,7 @@ import static dev.minidynamo.dashboard.cluster.SampleSnapshots.told;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.api.NodeCondition;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.copies.SampleCopies;
 import dev.minidynamo.process.NodeProcessEvent;

@@ -2,6 +2,7 @@ package dev.minidynamo.dashboard.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.api.NodeCondition;
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.dashboard.copies.CopyPoller;
 import dev.minidynamo.process.NodeProcessView;

@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard.console;
 
-import static dev.minidynamo.dashboard.cluster.NodeCondition.DOWN;
-import static dev.minidynamo.dashboard.cluster.NodeCondition.UP;
+import static dev.minidynamo.api.NodeCondition.DOWN;
+import static dev.minidynamo.api.NodeCondition.UP;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;

@@ -2,9 +2,9 @@ package dev.minidynamo.dashboard.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.api.NodeCondition;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.cluster.SampleReports;
 import dev.minidynamo.dashboard.cluster.SampleSnapshots;

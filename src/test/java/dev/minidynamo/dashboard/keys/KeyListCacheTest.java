@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard.keys;
 
-import static dev.minidynamo.dashboard.cluster.NodeCondition.DOWN;
-import static dev.minidynamo.dashboard.cluster.NodeCondition.UP;
+import static dev.minidynamo.api.NodeCondition.DOWN;
+import static dev.minidynamo.api.NodeCondition.UP;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.healthy;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.hinted;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.snapshot;

@@ -2,6 +2,8 @@ package dev.minidynamo.dashboard.lag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.api.LagEstimator;
+import dev.minidynamo.api.NodeLag;
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.dashboard.cluster.SampleReports;
 import dev.minidynamo.store.model.NodeId;

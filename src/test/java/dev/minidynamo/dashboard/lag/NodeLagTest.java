@@ -1,14 +1,15 @@
 package dev.minidynamo.dashboard.lag;
 
-import static dev.minidynamo.dashboard.cluster.NodeCondition.DOWN;
-import static dev.minidynamo.dashboard.cluster.NodeCondition.UP;
+import static dev.minidynamo.api.NodeCondition.DOWN;
+import static dev.minidynamo.api.NodeCondition.UP;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.snapshot;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.told;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.api.NodeCondition;
+import dev.minidynamo.api.NodeLag;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.copies.SampleCopies;
 import dev.minidynamo.dashboard.live.ChartSeries;
 

@@ -1,9 +1,9 @@
 package dev.minidynamo.dashboard.live;
 
-import static dev.minidynamo.dashboard.cluster.NodeCondition.CUT_OFF;
-import static dev.minidynamo.dashboard.cluster.NodeCondition.DOWN;
-import static dev.minidynamo.dashboard.cluster.NodeCondition.PAUSED;
-import static dev.minidynamo.dashboard.cluster.NodeCondition.UP;
+import static dev.minidynamo.api.NodeCondition.CUT_OFF;
+import static dev.minidynamo.api.NodeCondition.DOWN;
+import static dev.minidynamo.api.NodeCondition.PAUSED;
+import static dev.minidynamo.api.NodeCondition.UP;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.NOW;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.cut;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.healthy;
@@ -17,8 +17,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.api.LocalCopiesReport;
+import dev.minidynamo.api.NodeCondition;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 import dev.minidynamo.dashboard.copies.ClusterCopies;

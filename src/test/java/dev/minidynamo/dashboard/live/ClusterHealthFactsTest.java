@@ -10,8 +10,8 @@ import static dev.minidynamo.dashboard.live.ClusterViewTest.figure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.api.NodeCondition;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.live.NodeFigures.Figure;
 import dev.minidynamo.store.NodeProblem;
 import dev.minidynamo.store.ring.Ring;

@@ -11,8 +11,8 @@ import static dev.minidynamo.dashboard.cluster.SampleSnapshots.with;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.api.NodeCondition;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot.LastReport;
 import dev.minidynamo.dashboard.cluster.SampleSnapshots;

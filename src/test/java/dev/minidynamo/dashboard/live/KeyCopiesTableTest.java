@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard.live;
 
-import static dev.minidynamo.dashboard.cluster.NodeCondition.CUT_OFF;
-import static dev.minidynamo.dashboard.cluster.NodeCondition.UP;
+import static dev.minidynamo.api.NodeCondition.CUT_OFF;
+import static dev.minidynamo.api.NodeCondition.UP;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.cut;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.healthy;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.snapshot;

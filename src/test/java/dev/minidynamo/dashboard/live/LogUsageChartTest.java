@@ -3,7 +3,7 @@ package dev.minidynamo.dashboard.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.api.LocalCopiesReport;
-import dev.minidynamo.dashboard.cluster.NodeCondition;
+import dev.minidynamo.api.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 import dev.minidynamo.store.storage.StoreStatus;

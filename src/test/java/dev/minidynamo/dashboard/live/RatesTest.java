@@ -2,9 +2,9 @@ package dev.minidynamo.dashboard.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.api.NodeCondition;
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.cluster.SampleReports;
 import dev.minidynamo.dashboard.cluster.SampleSnapshots;

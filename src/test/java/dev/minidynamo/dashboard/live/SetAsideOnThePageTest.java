@@ -2,8 +2,8 @@ package dev.minidynamo.dashboard.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.api.NodeCondition;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 
 import org.junit.jupiter.api.Test;

@@ -10,7 +10,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 
-import dev.minidynamo.dashboard.cluster.NodeCondition;
+import dev.minidynamo.api.NodeCondition;
 import dev.minidynamo.system.support.Chromium;
 import dev.minidynamo.system.support.RealCluster;
 

@@ -832,7 +832,13 @@ class KeysPageIT {
 
     private static NodeClient.Response read(String query) {
         try {
-            return HTTP.send("GET", cluster.url("n3"), "/kv" + query, null, Duration.ofSeconds(30));
+            return HTTP.send(
+                    "GET",
+                    cluster.url("n3"),
+                    "/kv" + query,
+                    null,
+                    Map.of(),
+                    Duration.ofSeconds(30));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

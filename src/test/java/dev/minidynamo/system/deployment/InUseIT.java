@@ -244,7 +244,8 @@ class InUseIT {
 
     private static NodeClient.Response write(String node) throws IOException {
         NodeClient.Body value = NodeClient.Body.of("text/plain", "v");
-        return NodeClient.ofCommand(null, TIMEOUT).send("PUT", node, "/kv/k?w=2", value, TIMEOUT);
+        return NodeClient.ofCommand(null, TIMEOUT)
+                .send("PUT", node, "/kv/k?w=2", value, Map.of(), TIMEOUT);
     }
 
     private static void awaitWrite(String node) {

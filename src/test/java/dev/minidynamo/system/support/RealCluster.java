@@ -2,8 +2,8 @@ package dev.minidynamo.system.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.api.NodeLag;
 import dev.minidynamo.api.SettledCheck;
-import dev.minidynamo.dashboard.lag.NodeLag;
 import dev.minidynamo.store.model.NodeId;
 
 import org.awaitility.Awaitility;

@@ -1,5 +1,6 @@
 package dev.minidynamo.dashboard.control.web;
 
+import dev.minidynamo.client.NodeApi;
 import dev.minidynamo.dashboard.console.ConsoleService;
 import dev.minidynamo.dashboard.control.ControlForms;
 import dev.minidynamo.dashboard.control.ControlService;
@@ -134,12 +135,12 @@ class ControlController {
 
     @PostMapping("/nodes/{id}/snapshot")
     Done snapshot(@PathVariable String id) {
-        return new Done(control.maintain(id, "snapshot"));
+        return new Done(control.maintain(id, NodeApi::snapshot));
     }
 
     @PostMapping("/nodes/{id}/compact")
     Done compact(@PathVariable String id) {
-        return new Done(control.maintain(id, "compact"));
+        return new Done(control.maintain(id, NodeApi::compact));
     }
 
     @PostMapping("/nodes")

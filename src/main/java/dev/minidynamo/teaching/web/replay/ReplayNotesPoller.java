@@ -1,7 +1,9 @@
 package dev.minidynamo.teaching.web.replay;
 
+import dev.minidynamo.client.AllNodes;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.NodeClient.Response;
+import dev.minidynamo.client.NodeResult;
 import dev.minidynamo.process.NodeProcessEvent;
 import dev.minidynamo.process.NodeProcessView;
 import dev.minidynamo.process.ProcessState;
@@ -22,13 +24,11 @@ import org.springframework.stereotype.Component;
 
 import tools.jackson.core.JacksonException;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -124,15 +124,7 @@ public final class ReplayNotesPoller {
 
     /** Reads the latest notes of all nodes. */
     void readAll() {
-        List<Callable<Object>> reads =
-                supervisor.views().stream()
-                        .map(node -> Executors.callable(() -> read(node)))
-                        .toList();
-        try {
-            threads.invokeAll(reads);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        AllNodes.forEach(supervisor.views(), this::read);
     }
 
     /** Returns all notes and events that the archive holds. */
@@ -152,8 +144,6 @@ public final class ReplayNotesPoller {
                 for (int page = 0; full && page < MAX_PAGES; page++) {
                     full = readPage(node);
                 }
-            } catch (IOException e) {
-                LOG.debug("{} did not send its notes.", node.id(), e); // it may be down
             } catch (JacksonException e) {
                 LOG.debug("{} sent notes of another version.", node.id(), e);
                 withoutNotes.put(node.id(), now);
@@ -162,14 +152,15 @@ public final class ReplayNotesPoller {
     }
 
     /** Reads the next page of a node's notes, and returns whether it was full. */
-    private boolean readPage(NodeProcessView node) throws IOException {
+    private boolean readPage(NodeProcessView node) {
         ReplayNoteArchive.Mark mark = archive.mark(node.id());
-        String path = "/notes?process=" + mark.process() + "&after=" + mark.sequence();
         long askedAt = nowMicros();
-        Response answer = http.send("GET", node.address(), path, null, TIMEOUT);
+        NodeResult<Response> result =
+                http.at(node.server(), TIMEOUT).notes(mark.process(), mark.sequence());
         long answered = nowMicros();
-        if (!answer.ok()) {
-            if (answer.status() == HttpStatus.NOT_FOUND.value()) {
+        Response answer = result.orNull();
+        if (answer == null) {
+            if (result.isRefusedWith(HttpStatus.NOT_FOUND.value())) {
                 withoutNotes.put(node.id(), System.currentTimeMillis());
             }
             return false;

@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard.live.web;
 
-import static dev.minidynamo.dashboard.cluster.NodeCondition.DOWN;
-import static dev.minidynamo.dashboard.cluster.NodeCondition.UP;
+import static dev.minidynamo.api.NodeCondition.DOWN;
+import static dev.minidynamo.api.NodeCondition.UP;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.NOW;
 
 import static org.assertj.core.api.Assertions.assertThat;

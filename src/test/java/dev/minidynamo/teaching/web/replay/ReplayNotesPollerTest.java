@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 
 class ReplayNotesPollerTest {
@@ -63,7 +64,14 @@ class ReplayNotesPollerTest {
                         mock(TaskScheduler.class));
         try {
             // The first request of a client can take longer than the poller waits.
-            var _ = http.send("GET", address, "/notes?after=25", null, Duration.ofSeconds(20));
+            var _ =
+                    http.send(
+                            "GET",
+                            address,
+                            "/notes?after=25",
+                            null,
+                            Map.of(),
+                            Duration.ofSeconds(20));
 
             poller.readAll();
 

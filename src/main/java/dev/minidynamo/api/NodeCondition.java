@@ -1,6 +1,4 @@
-package dev.minidynamo.dashboard.cluster;
-
-import dev.minidynamo.api.NodeReport;
+package dev.minidynamo.api;
 
 import java.util.Collection;
 import java.util.Locale;

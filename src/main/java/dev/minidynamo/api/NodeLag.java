@@ -1,4 +1,4 @@
-package dev.minidynamo.dashboard.lag;
+package dev.minidynamo.api;
 
 import org.jspecify.annotations.Nullable;
 

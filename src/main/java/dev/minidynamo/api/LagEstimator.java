@@ -1,8 +1,6 @@
-package dev.minidynamo.dashboard.lag;
+package dev.minidynamo.api;
 
-import dev.minidynamo.api.NodeReport;
-import dev.minidynamo.dashboard.copies.ClusterCopies;
-import dev.minidynamo.dashboard.lag.NodeLag.Accuracy;
+import dev.minidynamo.api.NodeLag.Accuracy;
 import dev.minidynamo.store.antientropy.AntiEntropyStatus;
 import dev.minidynamo.store.hints.HintStatus;
 import dev.minidynamo.store.model.NodeId;
@@ -31,9 +29,26 @@ public final class LagEstimator {
      */
     public record Reported(NodeId id, NodeReport report, boolean running, boolean up) {}
 
+    /** What is known about the single keys that the dashboard's table shows. */
+    public interface TableCopies {
+
+        /** An empty table. */
+        TableCopies NONE = new TableCopies() {};
+
+        /** Returns the number of keys of which the node lacks the last write. */
+        default long rowsLackedBy(NodeId node) {
+            return 0;
+        }
+
+        /** Returns the number of hints for the node that repeat the key of another hint. */
+        default long repeatedHintsFor(NodeId node) {
+            return 0;
+        }
+    }
+
     private final List<Reported> nodes;
     private final ToDoubleFunction<NodeId> ownership;
-    private final ClusterCopies copies;
+    private final TableCopies copies;
     private final boolean allOwnEveryKey;
     private final boolean hasLinkFaults;
 
@@ -41,7 +56,7 @@ public final class LagEstimator {
     public LagEstimator(
             List<Reported> nodes,
             ToDoubleFunction<NodeId> ownership,
-            ClusterCopies copies,
+            TableCopies copies,
             boolean allOwnEveryKey,
             boolean hasLinkFaults) {
         this.nodes = nodes;
@@ -66,7 +81,7 @@ public final class LagEstimator {
                 new LagEstimator(
                         nodes,
                         ownership,
-                        ClusterCopies.NONE,
+                        TableCopies.NONE,
                         /* allOwnEveryKey= */ false,
                         /* hasLinkFaults= */ false);
         return nodes.stream()
