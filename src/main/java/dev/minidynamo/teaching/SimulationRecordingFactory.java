@@ -7,7 +7,7 @@ import dev.minidynamo.teaching.lessons.Lesson;
 import dev.minidynamo.teaching.lessons.LessonCatalog;
 import dev.minidynamo.teaching.lessons.LessonRun;
 import dev.minidynamo.teaching.lessons.LessonRunOverrides;
-import dev.minidynamo.teaching.lessons.PlanRecorder;
+import dev.minidynamo.teaching.lessons.PlanPlayer;
 import dev.minidynamo.teaching.lessons.VisitorAction;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.simulator.FaultGroup;
@@ -64,7 +64,7 @@ public final class SimulationRecordingFactory {
         if (!seeds.isEmpty()) {
             Set<FaultKind> faults = kinds(constantsOf("faults", query, FaultGroup.values()));
             SimulationPlan plan = PlanGenerator.of(number("seed", seeds.getFirst()), faults);
-            return new PlanRecorder(withOnlyFaults(faults, plan), overrides).record();
+            return new PlanPlayer(withOnlyFaults(faults, plan), overrides).record();
         }
         List<String> puzzles = query.getOrDefault("puzzle", List.of());
         if (!puzzles.isEmpty()) {

@@ -11,6 +11,7 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
+import dev.minidynamo.teaching.simulator.generator.SeedPlans;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -94,6 +95,6 @@ class RefusalsTest {
     }
 
     private void simulate(long seed) {
-        Simulation.run(PlanGenerator.of(seed), this::listening, false);
+        Simulation.run(SeedPlans.of(seed), this::listening, false);
     }
 }

@@ -5,18 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.simulation.invariants.InvariantViolation;
 import dev.minidynamo.simulation.mutants.MutantCatalog;
 import dev.minidynamo.simulation.support.PlanShrinker;
+import dev.minidynamo.simulation.support.SavedRun;
 import dev.minidynamo.simulation.support.SeedKind;
 import dev.minidynamo.simulation.support.SeedRunner;
 import dev.minidynamo.simulation.support.SeedSearch;
 import dev.minidynamo.simulation.support.Simulation;
+import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.replay.Replay;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
-import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
+import dev.minidynamo.teaching.simulator.generator.SeedPlans;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+
+import tools.jackson.databind.json.JsonMapper;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,7 +43,7 @@ class SeedRunnerTest {
                     "(?s)(\\w+): .*\n"
                             + "  replay: \\./mvnw test -Dtest=SimulationTest"
                             + " \"-Ddynamo\\.seed=(\\d+)\"\n"
-                            + "  watch: .*/simulate\\?seed=\\2&at=\\d+\n"
+                            + "  watch: .* open target.seeds.\\2\\.json as a saved replay .*\n"
                             + "  shrunk from (\\d+) to (\\d+) steps:\n"
                             + "seed \\2, .*");
 
@@ -52,7 +57,7 @@ class SeedRunnerTest {
 
     private static Matcher reportOf(SimNodeFactory mutant) {
         List<Long> seeds = LongStream.rangeClosed(1, 50).boxed().toList();
-        SeedRunner.Result result = new SeedRunner(PlanGenerator::of, mutant, 1).run(seeds);
+        SeedRunner.Result result = new SeedRunner(SeedPlans::of, mutant, 1).run(seeds);
         Matcher report = REPORT.matcher(result.failures().getFirst());
         assertThat(report.matches()).as(result.failures().getFirst()).isTrue();
         return report;
@@ -72,7 +77,7 @@ class SeedRunnerTest {
     void theSeedOfAFailureBreaksTheSamePromiseInTheSameWayAgain() {
         SimNodeFactory mutant = mutant("nothing is ever synced");
         Matcher report = reportOf(mutant);
-        SimulationPlan plan = PlanGenerator.of(Long.parseLong(report.group(2)));
+        SimulationPlan plan = SeedPlans.of(Long.parseLong(report.group(2)));
         Simulation.Verdict once = Simulation.run(plan, mutant, true);
         Simulation.Verdict again = Simulation.run(plan, mutant, false);
         assertThat(once.violation().invariant()).isEqualTo(report.group(1));
@@ -82,21 +87,47 @@ class SeedRunnerTest {
     }
 
     @Test
-    void theLinkOfAFailureOpensAtTheWrongAnswer() {
+    void theSavedReplayOfAFailureHasTheRequestsOfItsTraceAndOpensAtTheWrongAnswer() {
         SimNodeFactory mutant =
                 mutant("a strict write is stamped by its coordinator's clock alone");
-        Matcher report = reportOf(mutant);
-        SimulationPlan plan = PlanGenerator.of(Long.parseLong(report.group(2)));
-        Simulation.Verdict verdict = Simulation.run(plan, mutant, false);
-        long at = verdict.violation().seenAt(verdict.virtualMillis());
-        assertThat(at).isLessThan(plan.activeMillis());
-        assertThat(report.group()).contains("&at=" + at + "\n");
+        long seed = Long.parseLong(reportOf(mutant).group(2));
+        SimulationPlan plan = SeedPlans.of(seed);
+        Simulation.Verdict failed = Simulation.run(plan, mutant, true);
+
+        Recording saved =
+                JsonMapper.shared().readValue(SavedRun.fileOf(seed), Replay.class).recording();
+
+        List<Long> answeredMicros =
+                saved.messages().stream()
+                        .filter(message -> message.to() == Recording.CLIENT)
+                        .map(message -> saved.events().get(message.sent()).micros())
+                        .toList();
+        List<Long> tracedMicros =
+                failed.lines().stream()
+                        .filter(line -> line.matches("(?s).* client: .* of key-.*"))
+                        .map(line -> Long.valueOf(line.strip().split(" ")[0].replace(".", "")))
+                        .toList();
+        assertThat(tracedMicros).isNotEmpty();
+        assertThat(answeredMicros).endsWith(tracedMicros.toArray(Long[]::new));
+        assertThat(failed.violation().getMessage()).startsWith(saved.finding().text());
+        long seenMillis = failed.violation().seenAt(failed.virtualMillis());
+        assertThat(seenMillis).isLessThan(plan.activeMillis());
+        assertThat(saved.events().get(saved.finding().event()).micros() / 1_000)
+                .isBetween(seenMillis - 2, seenMillis);
+    }
+
+    @Test
+    void aRunThatDiffersWhenItIsRepeatedIsNotSaved() {
+        Simulation.Verdict run = Simulation.run(SeedPlans.of(51));
+
+        assertThat(SavedRun.save(run, mutant("nothing is ever synced")))
+                .startsWith("The run was not saved");
     }
 
     @Test
     void aShrunkScenarioStillBreaksTheSamePromise() {
         SimNodeFactory mutant = mutant("nothing is ever synced");
-        SimulationPlan plan = PlanGenerator.of(Long.parseLong(reportOf(mutant).group(2)));
+        SimulationPlan plan = SeedPlans.of(Long.parseLong(reportOf(mutant).group(2)));
         InvariantViolation violation = Simulation.run(plan, mutant, false).violation();
         SimulationPlan small =
                 PlanShrinker.shrink(

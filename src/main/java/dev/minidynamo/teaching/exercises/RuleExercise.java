@@ -3,7 +3,7 @@ package dev.minidynamo.teaching.exercises;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.lessons.LessonRunOverrides;
 import dev.minidynamo.teaching.lessons.LessonScript;
-import dev.minidynamo.teaching.lessons.PlanRecorder;
+import dev.minidynamo.teaching.lessons.PlanPlayer;
 import dev.minidynamo.teaching.recording.PuzzleOrRuleVerdict;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.simulator.FeatureDisablingNodeFactory;
@@ -109,7 +109,7 @@ public enum RuleExercise {
         SimNodeFactory nodes =
                 new FeatureDisablingNodeFactory(overrides.without()).withoutHorizon();
         Recording recording =
-                new PlanRecorder(planOfSeed.apply(seed), key, overrides, nodes).record();
+                new PlanPlayer(planOfSeed.apply(seed), key, overrides, nodes).record();
         return recording.with(checker.apply(new RecordedRunQueries(recording)));
     }
 }

@@ -63,7 +63,7 @@ public final class SimCluster {
         listener = newObserver;
     }
 
-    SimClusterListener listener() {
+    public SimClusterListener listener() {
         return listener;
     }
 

@@ -1,6 +1,9 @@
 package dev.minidynamo.teaching.simulator;
 
 import dev.minidynamo.store.Node;
+import dev.minidynamo.store.coordinator.operation.ReadOutcome;
+import dev.minidynamo.store.coordinator.operation.WriteOutcome;
+import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 
@@ -13,6 +16,27 @@ import java.io.IOException;
  * it.
  */
 public interface SimClusterListener {
+
+    // ---- the plan, as a PlanRunner plays it
+
+    default void booted() {}
+
+    /** Called before a step is carried out. */
+    default void performs(PlanStep step) {}
+
+    /** Called after each task of the cluster's loop. */
+    default void afterEvent() {}
+
+    default void healed() {}
+
+    // ---- clients
+
+    /** Called when a client's request has reached its coordinator. */
+    default void requested(PlanStep.Request request, Key key) {}
+
+    default void read(int requestId, ReadOutcome outcome) {}
+
+    default void wrote(int requestId, WriteOutcome outcome) {}
 
     // ---- processes
 

@@ -19,6 +19,7 @@ import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.teaching.simulator.ClientSteps;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimBulkClient;
@@ -162,7 +163,7 @@ public final class ClientHistoryChecker
     }
 
     /** Sends a batch. Each of its lines is checked like a single request. */
-    public void invoke(PlanStep.Batch batch) {
+    public void invoke(ClientSteps.Batch batch) {
         new SimBulkClient(cluster)
                 .send(batch, (arrived, attempt) -> new BatchOutcomes(arrived, attempt));
     }
@@ -171,7 +172,7 @@ public final class ClientHistoryChecker
 
         private final List<RecordedOperation> lines = new ArrayList<>();
 
-        BatchOutcomes(PlanStep.Batch batch, SimBulkClient.Attempt attempt) {
+        BatchOutcomes(ClientSteps.Batch batch, SimBulkClient.Attempt attempt) {
             for (PlanStep.Request request : batch.lines()) {
                 RecordedOperation line = begin(request);
                 line.attempt = attempt;
@@ -289,6 +290,7 @@ public final class ClientHistoryChecker
         operation.cluster = target.node().ring().members().config();
         operation.quorum = operation.request.quorum(operation.cluster);
         checkQuorums(target);
+        cluster.listener().requested(operation.request, operation.key);
     }
 
     private void ask(SimNode target, Node node, RecordedOperation operation) {
@@ -331,6 +333,7 @@ public final class ClientHistoryChecker
 
     void wrote(RecordedOperation operation, WriteOutcome outcome) {
         operation.written = outcome;
+        cluster.listener().wrote(operation.request.id(), outcome);
         operation.waitedForHintLog =
                 outcome.replicas().stream()
                         .anyMatch(answer -> isCreatingHintLog(operation, answer));
@@ -443,6 +446,7 @@ public final class ClientHistoryChecker
 
     void read(RecordedOperation operation, ReadOutcome outcome) {
         operation.read = outcome;
+        cluster.listener().read(operation.request.id(), outcome);
         ended(operation);
         saysWhatItWas(operation, outcome.rounds().strict());
         Cell cell = operation.found();

@@ -381,7 +381,7 @@ public sealed class InvariantMonitor implements SimClusterListener permits Story
         }
     }
 
-    /** Called after every event. */
+    @Override
     public void afterEvent() {
         if (mayBeMisled && !misled && cluster.nodes.stream().anyMatch(this::believesFork)) {
             misled = true;

@@ -8,7 +8,7 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.ClientSteps;
 import dev.minidynamo.teaching.simulator.SimBulkClient;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
@@ -68,7 +68,7 @@ public final class ListChecker {
      */
     private record Page(
             int number,
-            PlanStep.Listing listing,
+            ClientSteps.Listing listing,
             Key after,
             long sinceNanos,
             int ring,
@@ -97,14 +97,14 @@ public final class ListChecker {
         return answered;
     }
 
-    public void list(PlanStep.Listing listing) {
+    public void list(ClientSteps.Listing listing) {
         new SimBulkClient(cluster)
                 .list(listing, (after, options) -> beginPage(listing, after, options));
     }
 
     /** Records the request for a page, and returns the receiver of its outcome. */
     public Consumer<ListOutcome> beginPage(
-            PlanStep.Listing listing, Key after, OperationOptions options) {
+            ClientSteps.Listing listing, Key after, OperationOptions options) {
         SimNode node = cluster.nodes.get(listing.node());
         Page page =
                 new Page(

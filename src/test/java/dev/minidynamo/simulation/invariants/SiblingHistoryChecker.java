@@ -178,6 +178,8 @@ public final class SiblingHistoryChecker {
             write(coordinator, write, null, request.node());
             return;
         }
+        cluster.listener()
+                .requested(single(request.id(), PlanStep.Verb.GET, request.node(), 0), key);
         coordinator.get(
                 key,
                 OperationOptions.of(cluster.spec.r(), mode(request), TIMEOUT_MILLIS),
@@ -189,6 +191,7 @@ public final class SiblingHistoryChecker {
 
     private void read(
             QuorumCoordinator coordinator, PlanStep.Request request, ReadOutcome outcome) {
+        cluster.listener().read(request.id(), outcome);
         Siblings held = held(outcome);
         if (held == null) {
             return;
@@ -206,6 +209,11 @@ public final class SiblingHistoryChecker {
             Write write = new Write(request, key, request.id(), deletes, replacedBy(context, held));
             write(coordinator, write, context, request.node());
         }
+    }
+
+    /** Describes one of the requests that a client sends for a step of the plan. */
+    private static PlanStep.Request single(int id, PlanStep.Verb verb, int node, long ttlMillis) {
+        return new PlanStep.Request(0, id, verb, node, 0, false, 0, 0, ttlMillis, 0);
     }
 
     private ContextCodec contexts(int node) {
@@ -289,6 +297,8 @@ public final class SiblingHistoryChecker {
     private void write(QuorumCoordinator coordinator, Write write, Siblings context, int node) {
         write.attempts++;
         writes.put(write.id, write);
+        PlanStep.Verb verb = write.deletes ? PlanStep.Verb.DELETE : PlanStep.Verb.PUT;
+        cluster.listener().requested(single(write.id, verb, node, write.ttlMillis), write.key);
         Consumer<WriteOutcome> done =
                 answers.expect(
                         cluster.nodes.get(node), write, outcome -> wrote(write, outcome, node));
@@ -315,6 +325,7 @@ public final class SiblingHistoryChecker {
     }
 
     private void wrote(Write write, WriteOutcome outcome, int node) {
+        cluster.listener().wrote(write.id, outcome);
         write.outcome = outcome;
         write.answeredMillis = cluster.loop.nowMillis();
         acknowledged += write.isAcknowledged() ? 1 : 0;

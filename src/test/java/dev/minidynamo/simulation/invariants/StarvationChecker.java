@@ -7,6 +7,7 @@ import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.extensions.conditions.ConditionalWrite;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.teaching.simulator.ClientSteps;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;
@@ -53,7 +54,7 @@ public final class StarvationChecker {
     public void check(LongConsumer runFor) {
         List<SimNode> writers = cluster.members().stream().limit(3).toList();
         ClusterConfig config = writers.getFirst().node().ring().members().config();
-        if (cluster.plan.steps().stream().noneMatch(PlanStep.ConditionalClient.class::isInstance)
+        if (cluster.plan.steps().stream().noneMatch(ClientSteps.ConditionalClient.class::isInstance)
                 || config.r() + config.w() <= config.n()) {
             return;
         }

@@ -5,6 +5,7 @@ import dev.minidynamo.store.extensions.lists.ListOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.teaching.simulator.ClientSteps;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimClock;
 import dev.minidynamo.teaching.simulator.SimCluster;
@@ -90,7 +91,7 @@ public final class WaitingChecker {
     }
 
     /** Starts a waiting client. The first call also starts the periodic checks. */
-    public void follow(PlanStep.Waiting step) {
+    public void follow(ClientSteps.Waiting step) {
         if (clients.isEmpty()) {
             checkClients();
             beginWindow();
@@ -173,7 +174,7 @@ public final class WaitingChecker {
 
     private final class Client implements SimWaitingClient.Observer {
 
-        private final PlanStep.Followable read;
+        private final PlanStep.OfClient read;
         private final SimNode node;
 
         /** The keys that the last answer covers, and the versions of those that had a value. */
@@ -187,7 +188,7 @@ public final class WaitingChecker {
         private long askedNanos;
         private long endMillis;
 
-        Client(PlanStep.Followable read) {
+        Client(PlanStep.OfClient read) {
             this.read = read;
             this.node = cluster.nodes.get(read.node());
         }
@@ -220,7 +221,7 @@ public final class WaitingChecker {
         public void answered(ListOutcome outcome) {
             end();
             if (outcome instanceof ListOutcome.Page page) {
-                String prefix = ((PlanStep.Listing) read).prefix();
+                String prefix = ((ClientSteps.Listing) read).prefix();
                 Map<Key, Version> versions = new TreeMap<>();
                 page.entries().forEach(entry -> versions.put(entry.key(), entry.version()));
                 show(
@@ -299,7 +300,7 @@ public final class WaitingChecker {
 
         private long allowedMillis(Key key, boolean disturbed) {
             boolean owner =
-                    read instanceof PlanStep.Listing
+                    read instanceof ClientSteps.Listing
                             ? cluster.spec.nodes() - cluster.spec.spares() <= cluster.spec.n()
                             : cluster.owners(node.ring(), key).contains(node);
             // Owners repeat their reads less often. A node that has just ceased to be an owner
@@ -331,8 +332,8 @@ public final class WaitingChecker {
         private long readMillis(boolean disturbed) {
             long one = disturbed ? ClientHistoryChecker.MAX_MILLIS : HEALTHY_READ_MILLIS;
             long lists =
-                    atSameNode().filter(other -> other.read instanceof PlanStep.Listing).count();
-            return read instanceof PlanStep.Listing
+                    atSameNode().filter(other -> other.read instanceof ClientSteps.Listing).count();
+            return read instanceof ClientSteps.Listing
                     ? 2 * one * (2 + lists / RUNNING_LISTS)
                     : 2 * one;
         }
@@ -346,7 +347,7 @@ public final class WaitingChecker {
          * list has to read each of its keys.
          */
         private int cost(boolean ownersDisagree) {
-            if (!(read instanceof PlanStep.Listing listing)) {
+            if (!(read instanceof ClientSteps.Listing listing)) {
                 return 1;
             }
             boolean readsKeys = ownersDisagree || listing.strict() || listing.withValues();

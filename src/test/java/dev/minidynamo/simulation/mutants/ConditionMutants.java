@@ -15,7 +15,7 @@ import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.version.VersionSource;
-import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.ClientSteps;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
 
 import java.util.List;
@@ -101,7 +101,7 @@ final class ConditionMutants {
                 nodes,
                 plan ->
                         plan.steps().stream()
-                                .anyMatch(PlanStep.ConditionalClient.class::isInstance));
+                                .anyMatch(ClientSteps.ConditionalClient.class::isInstance));
     }
 
     private static SimNodeFactory coordinatedBy(

@@ -6,7 +6,7 @@ import dev.minidynamo.simulation.invariants.InvariantViolation;
 import dev.minidynamo.simulation.support.SeedKind;
 import dev.minidynamo.simulation.support.Simulation;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
-import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
+import dev.minidynamo.teaching.simulator.generator.SeedPlans;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,8 +60,7 @@ class MutantTest {
      */
     private static Catch find(MutantCatalog.Mutant mutant) {
         Long before = lastCaughtBy().get(mutant.name());
-        InvariantViolation again =
-                before == null ? null : violation(mutant, PlanGenerator.of(before));
+        InvariantViolation again = before == null ? null : violation(mutant, SeedPlans.of(before));
         if (again != null) {
             return new Catch(before, again);
         }
@@ -94,7 +93,7 @@ class MutantTest {
                 .mapToLong(i -> KINDS.get(i % KINDS.size()).seed(i / KINDS.size() + 1))
                 .parallel()
                 .filter(seed -> found.get().violation == null)
-                .mapToObj(PlanGenerator::of)
+                .mapToObj(SeedPlans::of)
                 .filter(mutant.mayShowIn())
                 .map(plan -> new Catch(plan.seed(), violation(mutant, plan)))
                 .filter(caught -> caught.violation != null)

@@ -18,7 +18,7 @@ import dev.minidynamo.store.extensions.lists.ListOutcome;
 import dev.minidynamo.store.extensions.waiting.WaitingClient;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.ClientSteps;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import java.util.HashMap;
@@ -115,8 +115,8 @@ public final class StoryClient {
 
     public PendingAnswer<ListOutcome> list(
             StoryRange range, Key after, int limit, boolean withValues, OperationOptions options) {
-        PlanStep.Listing listing =
-                new PlanStep.Listing(
+        ClientSteps.Listing listing =
+                new ClientSteps.Listing(
                         story.now(),
                         machine.index,
                         range.prefix(),

@@ -3,10 +3,10 @@ package dev.minidynamo.simulation.support;
 import dev.minidynamo.store.NodeProblem;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.tombstones.horizon.PurgeHorizon;
-import dev.minidynamo.teaching.simulator.FaultInjector;
 import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.FolderCopy;
 import dev.minidynamo.teaching.simulator.PlanQueries;
+import dev.minidynamo.teaching.simulator.PlanRunner;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;
@@ -28,15 +28,15 @@ final class FolderOperator {
     private static final long PERIOD_MILLIS = 12_000;
 
     private final SimCluster cluster;
-    private final FaultInjector injector;
+    private final PlanRunner runner;
     private final Consumer<SimNode> moveAway;
 
     /**
      * @param moveAway keeps the folder of a node, before the node gets an empty one
      */
-    FolderOperator(SimCluster cluster, FaultInjector injector, Consumer<SimNode> moveAway) {
+    FolderOperator(SimCluster cluster, PlanRunner runner, Consumer<SimNode> moveAway) {
         this.cluster = cluster;
-        this.injector = injector;
+        this.runner = runner;
         this.moveAway = moveAway;
     }
 
@@ -100,7 +100,7 @@ final class FolderOperator {
 
     private void moveAwayAndWipe(SimNode node) {
         moveAway.accept(node);
-        injector.inject(new PlanStep.Fault(0, FaultKind.WIPE, node.index, 0, 200, 0));
+        runner.perform(new PlanStep.Fault(0, FaultKind.WIPE, node.index, 0, 200, 0));
     }
 
     /** An empty node founds a cluster of its own if its file lists no other member. */

@@ -9,6 +9,7 @@ import dev.minidynamo.teaching.simulator.generator.ConditionPlanGenerator;
 import dev.minidynamo.teaching.simulator.generator.EarlyRemovalPlanGenerator;
 import dev.minidynamo.teaching.simulator.generator.OperatorPlanGenerator;
 import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
+import dev.minidynamo.teaching.simulator.generator.SeedPlans;
 import dev.minidynamo.teaching.simulator.generator.SmallLimitsPlanGenerator;
 import dev.minidynamo.teaching.simulator.generator.UnequalNodesPlanGenerator;
 import dev.minidynamo.teaching.simulator.generator.WaitingPlanGenerator;
@@ -109,7 +110,7 @@ public enum SeedKind {
         return usesCarts()
                 ? SiblingSimulation.run(SiblingSimulationTest.scenario(seed), nodes, false)
                         .violation()
-                : Simulation.run(PlanGenerator.of(seed), nodes, false).violation();
+                : Simulation.run(SeedPlans.of(seed), nodes, false).violation();
     }
 
     /** Returns the command that runs one seed and prints everything that happens. */

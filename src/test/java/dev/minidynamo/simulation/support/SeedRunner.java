@@ -182,11 +182,8 @@ public final class SeedRunner {
         return verdict.violation().getMessage()
                 + "\n  replay: ./mvnw test -Dtest=SimulationTest \"-Ddynamo.seed=%d\""
                         .formatted(verdict.scenario().seed())
-                + "\n  watch: java -jar target/mini-dynamo.jar simulate, then"
-                + " http://localhost:8080/simulate?seed=%d&at=%d"
-                        .formatted(
-                                verdict.scenario().seed(),
-                                verdict.violation().seenAt(verdict.virtualMillis()))
+                + "\n  watch: "
+                + SavedRun.save(verdict, nodeFactory)
                 + "\n  shrunk from "
                 + verdict.scenario().steps().size()
                 + " to "

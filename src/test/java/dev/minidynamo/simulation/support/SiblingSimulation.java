@@ -11,8 +11,8 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.replica.ReadEligibility;
-import dev.minidynamo.teaching.simulator.FaultInjector;
 import dev.minidynamo.teaching.simulator.PlanQueries;
+import dev.minidynamo.teaching.simulator.PlanRunner;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimClusterListener;
@@ -27,12 +27,12 @@ import dev.minidynamo.teaching.simulator.SimulationPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** One run of one plan in which clients use keys that keep siblings. */
 public final class SiblingSimulation implements SimClusterListener {
 
     private static final long QUIET_MILLIS = 90_000;
-    private static final long STEP_MILLIS = 500;
     private static final long MAX_MILLIS = 3_000;
 
     /** The size of the largest cart that the plans can produce. */
@@ -50,13 +50,14 @@ public final class SiblingSimulation implements SimClusterListener {
             InvariantViolation violation,
             int written,
             int siblings,
+            long traceHash,
             List<String> lines) {}
 
     private final SimulationPlan plan;
     final SimCluster cluster;
     private final SiblingHistoryChecker history;
     private final TraceHash trace;
-    private final FaultInjector injector;
+    private final PlanRunner runner;
     private final ResourceBoundsChecker upkeep;
     private final SiblingBoundsChecker bounds;
     private final List<SimDisk> movedAway = new ArrayList<>();
@@ -69,12 +70,20 @@ public final class SiblingSimulation implements SimClusterListener {
         this.history = new SiblingHistoryChecker(cluster);
         this.bounds = new SiblingBoundsChecker(cluster, keys());
         cluster.setListener(this);
-        this.injector = new FaultInjector(cluster);
+        this.runner = new PlanRunner(cluster, step -> history.invoke((PlanStep.Request) step));
         this.upkeep = new ResourceBoundsChecker(cluster);
     }
 
     public static Verdict run(SimulationPlan plan, SimNodeFactory nodeFactory, boolean verbose) {
         return new SiblingSimulation(plan, nodeFactory, verbose).run();
+    }
+
+    /** Runs a plan after {@code prepare} has added a listener to its cluster. */
+    static Verdict run(
+            SimulationPlan plan, SimNodeFactory nodeFactory, Consumer<SimCluster> prepare) {
+        SiblingSimulation simulation = new SiblingSimulation(plan, nodeFactory, false);
+        prepare.accept(simulation.cluster);
+        return simulation.run();
     }
 
     Verdict run() {
@@ -90,7 +99,17 @@ public final class SiblingSimulation implements SimClusterListener {
                             "exception", thrown + (at.length > 0 ? " at " + at[0] : ""));
         }
         return new Verdict(
-                plan, violation, history.acknowledged(), history.siblings(), trace.lines());
+                plan,
+                violation,
+                history.acknowledged(),
+                history.siblings(),
+                trace.hash(),
+                trace.lines());
+    }
+
+    @Override
+    public void afterEvent() {
+        bounds.afterEvent();
     }
 
     @Override
@@ -119,30 +138,20 @@ public final class SiblingSimulation implements SimClusterListener {
     }
 
     private void live() {
-        cluster.nodes.forEach(SimNode::boot);
+        runner.boot();
         new FolderOperator(
-                        cluster,
-                        injector,
-                        node -> movedAway.add(FolderContents.copyOf(node.disk())))
+                        cluster, runner, node -> movedAway.add(FolderContents.copyOf(node.disk())))
                 .start();
-        runFor(200);
-        for (PlanStep step : plan.steps()) {
-            cluster.after(step.atMillis(), () -> take(step));
-        }
-        long over = cluster.loop.nowMillis() + plan.activeMillis() + 1;
-        while (cluster.loop.nowMillis() < over) {
-            runFor(Math.min(STEP_MILLIS, over - cluster.loop.nowMillis()));
-            checkBounds();
-        }
-        injector.heal();
-        runFor(MAX_MILLIS);
+        runner.playSteps(this::checkBounds);
+        runner.heal();
+        runner.runFor(MAX_MILLIS);
         converge();
         history.answers().checkAllEnded();
         upkeep.checkNothingInFlight();
         upkeep.compactAll();
         check();
         if (plan.seed() % FORGETTING == 0) {
-            runFor(SimNodeOptions.graceMillis(plan.spec().comparison()));
+            runner.runFor(SimNodeOptions.graceMillis(plan.spec().comparison()));
             converge();
             check();
             forgets();
@@ -155,28 +164,15 @@ public final class SiblingSimulation implements SimClusterListener {
                 CART_BYTES, node -> copies * history.answers().openAt(node) * CART_BYTES);
     }
 
-    private void take(PlanStep step) {
-        switch (step) {
-            case PlanStep.Request request -> history.invoke(request);
-            case PlanStep.Batch _,
-                    PlanStep.Listing _,
-                    PlanStep.Waiting _,
-                    PlanStep.ConditionalClient _ ->
-                    throw new IllegalArgumentException("not for carts: " + step);
-            case PlanStep.Fault fault -> injector.inject(fault);
-            case PlanStep.NewRing change -> cluster.restartWith(change);
-            case PlanStep.Members target -> cluster.operator.setDesiredMembers(target.members());
-        }
+    private void converge() {
+        InvariantViolation.check(
+                runner.runUntil(() -> pending().isEmpty(), quietMillis()),
+                "I3",
+                () -> "after healing: " + pending());
     }
 
-    private void converge() {
-        long end = cluster.loop.nowMillis() + QUIET_MILLIS * PlanQueries.slowness(plan);
-        for (String left = pending(); !left.isEmpty(); left = pending()) {
-            String pending = left;
-            InvariantViolation.check(
-                    cluster.loop.nowMillis() < end, "I3", () -> "after healing: " + pending);
-            runFor(STEP_MILLIS);
-        }
+    private long quietMillis() {
+        return QUIET_MILLIS * PlanQueries.slowness(plan);
     }
 
     /**
@@ -253,13 +249,14 @@ public final class SiblingSimulation implements SimClusterListener {
      * remaining values are pruned.
      */
     private void forgets() {
-        long end = cluster.loop.nowMillis() + QUIET_MILLIS * PlanQueries.slowness(plan);
+        long end = cluster.loop.nowMillis() + quietMillis();
         for (Key key : keys()) {
-            while (copies(key).stream().anyMatch(this::remembers)) {
-                InvariantViolation.check(
-                        cluster.loop.nowMillis() < end, "P7", () -> key + ": " + copies(key));
-                runFor(STEP_MILLIS);
-            }
+            InvariantViolation.check(
+                    runner.runUntil(
+                            () -> copies(key).stream().noneMatch(this::remembers),
+                            end - cluster.loop.nowMillis()),
+                    "P7",
+                    () -> key + ": " + copies(key));
         }
         check();
     }
@@ -271,12 +268,5 @@ public final class SiblingSimulation implements SimClusterListener {
                         || (graceIsOver
                                 && cell instanceof Siblings siblings
                                 && !siblings.seen().isEmpty()));
-    }
-
-    private void runFor(long millis) {
-        long end = cluster.loop.nowNanos() + millis * 1_000_000;
-        while (cluster.loop.runNextUntil(end)) {
-            bounds.afterEvent();
-        }
     }
 }

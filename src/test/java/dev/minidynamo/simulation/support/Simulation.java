@@ -1,5 +1,7 @@
 package dev.minidynamo.simulation.support;
 
+import static dev.minidynamo.teaching.simulator.PlanRunner.POLL_MILLIS;
+
 import dev.minidynamo.simulation.invariants.ClientHistoryChecker;
 import dev.minidynamo.simulation.invariants.ConvergenceChecker;
 import dev.minidynamo.simulation.invariants.HealthChecker;
@@ -10,9 +12,10 @@ import dev.minidynamo.simulation.invariants.ResourceBoundsChecker;
 import dev.minidynamo.simulation.invariants.RoomChecker;
 import dev.minidynamo.simulation.invariants.StarvationChecker;
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.teaching.simulator.FaultInjector;
+import dev.minidynamo.teaching.simulator.ClientSteps;
 import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.PlanQueries;
+import dev.minidynamo.teaching.simulator.PlanRunner;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimClock;
 import dev.minidynamo.teaching.simulator.SimCluster;
@@ -25,6 +28,7 @@ import dev.minidynamo.teaching.simulator.SimNodeOptions;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -37,7 +41,6 @@ import java.util.function.Supplier;
 public final class Simulation {
 
     private static final long QUIET_MILLIS = 60_000;
-    private static final long STEP_MILLIS = 500;
     private static final long REAPED_MILLIS = 12_000;
     private static final long SETTLED_MILLIS = 30_000;
     private static final int LAST_IDS = 2 * PlanStep.Request.SERVED;
@@ -71,7 +74,7 @@ public final class Simulation {
     private final SimCluster cluster;
     private final InvariantMonitor monitor;
     private final TraceHash trace;
-    private final FaultInjector injector;
+    private final PlanRunner runner;
     private final ConvergenceChecker finalCheck;
 
     private Simulation(SimulationPlan plan, SimNodeFactory nodeFactory, boolean verbose) {
@@ -81,12 +84,20 @@ public final class Simulation {
         cluster.trace = trace;
         this.monitor = new InvariantMonitor(cluster);
         cluster.setListener(monitor);
-        this.injector = new FaultInjector(cluster);
+        this.runner = new PlanRunner(cluster, this::perform);
         this.finalCheck = new ConvergenceChecker(cluster, monitor);
     }
 
     public static Verdict run(SimulationPlan plan, SimNodeFactory nodeFactory, boolean verbose) {
         return new Simulation(plan, nodeFactory, verbose).run();
+    }
+
+    /** Runs a plan after {@code prepare} has added a listener to its cluster. */
+    static Verdict run(
+            SimulationPlan plan, SimNodeFactory nodeFactory, Consumer<SimCluster> prepare) {
+        Simulation simulation = new Simulation(plan, nodeFactory, false);
+        prepare.accept(simulation.cluster);
+        return simulation.run();
     }
 
     public static Verdict run(SimulationPlan plan) {
@@ -125,25 +136,19 @@ public final class Simulation {
     }
 
     private void runPhases() {
-        cluster.nodes.forEach(SimNode::boot);
-        new FolderOperator(cluster, injector, monitor.erasedValues()::movedAway).start();
+        runner.boot();
+        new FolderOperator(cluster, runner, monitor.erasedValues()::movedAway).start();
         new HealthChecker(cluster).start();
-        runFor(200);
-        for (PlanStep step : plan.steps()) {
-            cluster.after(step.atMillis(), () -> perform(step));
-        }
-        long over = cluster.loop.nowMillis() + plan.activeMillis() + 1;
-        while (cluster.loop.nowMillis() < over) {
-            runFor(Math.min(STEP_MILLIS, over - cluster.loop.nowMillis()));
+        runner.playSteps(() -> {
             finalCheck.checkBounds();
             monitor.lostWrites().checkHints();
-        }
+        });
         monitor.clients().abandonAll();
         monitor.history().checkServed();
         monitor.history().strict().check();
         RoomChecker.check(cluster);
-        injector.heal();
-        runFor(ClientHistoryChecker.MAX_MILLIS);
+        runner.heal();
+        runner.runFor(ClientHistoryChecker.MAX_MILLIS);
         converge();
         outlastHeldMessages();
         awaitHiddenKeyRemoval();
@@ -155,7 +160,7 @@ public final class Simulation {
         finalCheck.check();
         serveAgain();
         listAgain();
-        new StarvationChecker(cluster, monitor).check(this::runFor);
+        new StarvationChecker(cluster, monitor).check(runner::runFor);
         converge();
         finalCheck.check();
         new ResourceBoundsChecker(cluster).compactAll();
@@ -163,7 +168,7 @@ public final class Simulation {
 
     /** P3: once all is well, every node writes and reads. */
     private void serveAgain() {
-        runFor(MEETING_MILLIS);
+        runner.runFor(MEETING_MILLIS);
         ClientHistoryChecker history = monitor.history();
         SimClusterSpec spec = plan.spec();
         List<SimNode> members = cluster.members();
@@ -171,10 +176,10 @@ public final class Simulation {
             int key = i % spec.keys();
             int node = members.get(i).index;
             history.invoke(request(LAST_IDS + 2 * i, PlanStep.Verb.PUT, node, key));
-            runFor(STEP_MILLIS);
+            runner.runFor(POLL_MILLIS);
             int other = members.get((i + 1) % members.size()).index;
             history.invoke(request(LAST_IDS + 2 * i + 1, PlanStep.Verb.GET, other, key));
-            runFor(STEP_MILLIS);
+            runner.runFor(POLL_MILLIS);
         }
         history.checkServed();
         history.strict().check();
@@ -182,14 +187,14 @@ public final class Simulation {
 
     /** P15: once all is well, every node lists. Only plans with lists do this. */
     private void listAgain() {
-        if (plan.steps().stream().noneMatch(PlanStep.Listing.class::isInstance)) {
+        if (plan.steps().stream().noneMatch(ClientSteps.Listing.class::isInstance)) {
             return;
         }
         ListChecker lists = monitor.lists();
         for (SimNode node : cluster.members()) {
             int before = lists.answered();
             lists.list(
-                    new PlanStep.Listing(
+                    new ClientSteps.Listing(
                             0,
                             node.index,
                             "",
@@ -201,7 +206,7 @@ public final class Simulation {
                             0,
                             false,
                             false));
-            runFor(ClientHistoryChecker.MAX_MILLIS);
+            runner.runFor(ClientHistoryChecker.MAX_MILLIS);
             InvariantViolation.check(
                     lists.answered() > before, "P15", () -> node.id + " lists nothing");
         }
@@ -212,36 +217,30 @@ public final class Simulation {
         return new PlanStep.Request(0, id, verb, node, key, true, 0, 20, 0, 0);
     }
 
-    private void perform(PlanStep step) {
+    private void perform(PlanStep.OfClient step) {
         switch (step) {
             case PlanStep.Request request -> monitor.clients().submit(request);
-            case PlanStep.Batch batch -> monitor.history().invoke(batch);
-            case PlanStep.Listing listing -> monitor.lists().list(listing);
-            case PlanStep.Waiting waiting -> monitor.waiting().follow(waiting);
-            case PlanStep.ConditionalClient client ->
+            case ClientSteps.Batch batch -> monitor.history().invoke(batch);
+            case ClientSteps.Listing listing -> monitor.lists().list(listing);
+            case ClientSteps.Waiting waiting -> monitor.waiting().follow(waiting);
+            case ClientSteps.ConditionalClient client ->
                     new SimConditionalClient(cluster, client, monitor.history()).start();
-            case PlanStep.Fault fault -> injector.inject(fault);
-            case PlanStep.NewRing change -> cluster.restartWith(change);
-            case PlanStep.Members target -> cluster.operator.setDesiredMembers(target.members());
+            default -> throw new IllegalArgumentException("no client for " + step);
         }
     }
 
     private void converge() {
-        long end = cluster.loop.nowMillis() + QUIET_MILLIS * PlanQueries.slowness(plan);
-        String pending = "not looked yet";
-        while (!pending.isEmpty()) {
-            checkDeadline(pending, end);
-            runFor(STEP_MILLIS);
-            monitor.lostWrites().checkHints();
-            pending = finalCheck.pending();
+        runner.runFor(POLL_MILLIS);
+        long limitMillis = QUIET_MILLIS * PlanQueries.slowness(plan) - POLL_MILLIS;
+        if (!runner.runUntil(this::hasConverged, limitMillis)) {
+            String pending = finalCheck.pending();
+            throw new InvariantViolation(invariantOf(pending), "after healing: " + pending);
         }
     }
 
-    private void checkDeadline(String pending, long endMillis) {
-        InvariantViolation.check(
-                cluster.loop.nowMillis() < endMillis,
-                invariantOf(pending),
-                () -> "after healing: " + pending);
+    private boolean hasConverged() {
+        monitor.lostWrites().checkHints();
+        return finalCheck.pending().isEmpty();
     }
 
     private static String invariantOf(String pending) {
@@ -254,7 +253,7 @@ public final class Simulation {
      */
     private void outlastHeldMessages() {
         if (PlanQueries.has(plan, FaultKind.HOLD)) {
-            runFor(SimNodeOptions.GRACE_MILLIS + 12_000);
+            runner.runFor(SimNodeOptions.GRACE_MILLIS + 12_000);
             converge();
         }
     }
@@ -281,20 +280,9 @@ public final class Simulation {
 
     /** Runs until the description of what is left is empty. */
     private void awaitNone(String promise, long limitMillis, Supplier<String> left) {
-        long end = cluster.loop.nowMillis() + limitMillis;
-        while (!left.get().isEmpty()) {
-            InvariantViolation.check(
-                    cluster.loop.nowMillis() < end,
-                    promise,
-                    () -> "long after the heal, " + left.get());
-            runFor(STEP_MILLIS);
-        }
-    }
-
-    private void runFor(long millis) {
-        long end = cluster.loop.nowNanos() + millis * 1_000_000;
-        while (cluster.loop.runNextUntil(end)) {
-            monitor.afterEvent();
-        }
+        InvariantViolation.check(
+                runner.runUntil(() -> left.get().isEmpty(), limitMillis),
+                promise,
+                () -> "long after the heal, " + left.get());
     }
 }

@@ -16,7 +16,7 @@ import dev.minidynamo.ExternalProgram;
 import dev.minidynamo.system.support.Chromium;
 import dev.minidynamo.teaching.SimulationRecordingFactory;
 import dev.minidynamo.teaching.lessons.LessonCatalog;
-import dev.minidynamo.teaching.simulator.generator.ConditionPlanGenerator;
+import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -90,7 +90,7 @@ class LessonsFolderIT {
         LessonCatalog.ALL.forEach(lesson -> lives.add("lesson=" + lesson.name()));
         lives.add("lesson=log&without=SYNC&trial=on&do=600ms:wipe:n3,2000ms:put:n1:lunch:rice");
         lives.add("lesson=own&do=0ms:put:n1:lunch:soup,1.5ms:kill:n3,9ms:join,5000ms:start:n3");
-        lives.add("seed=" + (ConditionPlanGenerator.FIRST_SEED + 1));
+        lives.add("seed=" + (PlanGenerator.SPEEDS + 1));
         for (int seed = 0; seed < SEEDS; seed++) {
             lives.add("seed=" + seed);
         }

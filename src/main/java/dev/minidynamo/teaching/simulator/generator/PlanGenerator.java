@@ -90,6 +90,9 @@ public final class PlanGenerator {
      */
     public static final long SPEEDS = 4_000_000_000L;
 
+    /** The first seed of the plans whose generators belong to the tests. */
+    static final long OF_TESTS = 5_000_000_000L;
+
     private final long seed;
     private final SimRandom random;
     // A separate generator for delays, so that drawing them does not change the numbers from
@@ -108,37 +111,25 @@ public final class PlanGenerator {
         this.late = new SimRandom(~seed);
     }
 
-    public static SimulationPlan of(long seed) {
-        return of(seed, EnumSet.allOf(FaultKind.class));
-    }
-
     /**
      * Generates a plan whose random faults are all in {@code faultKinds}. If {@code faultKinds}
      * also contains all random faults of the plan's theme, the faults that belong to the theme are
      * added. They can be of any kind.
+     *
+     * @throws IllegalArgumentException if only the tests have a plan for this seed
      */
     public static SimulationPlan of(long seed, Set<FaultKind> faultKinds) {
-        if (seed >= ConditionPlanGenerator.FIRST_SEED) {
-            return ConditionPlanGenerator.of(seed, faultKinds);
+        if (seed >= OF_TESTS) {
+            throw new IllegalArgumentException(
+                    "Only the tests have plans for the seeds from "
+                            + OF_TESTS
+                            + " on. Run ./mvnw test -Dtest=SimulationTest \"-Ddynamo.seed="
+                            + seed
+                            + "\", and open target/seeds/"
+                            + seed
+                            + ".json as a saved replay.");
         }
-        if (seed >= WaitingPlanGenerator.FIRST_SEED) {
-            return WaitingPlanGenerator.of(seed, faultKinds);
-        }
-        if (seed >= UnequalNodesPlanGenerator.FIRST_SEED) {
-            return UnequalNodesPlanGenerator.of(seed, faultKinds);
-        }
-        if (seed >= EarlyRemovalPlanGenerator.FIRST_SEED) {
-            return EarlyRemovalPlanGenerator.of(seed, faultKinds);
-        }
-        if (seed >= BulkPlanGenerator.FIRST_SEED) {
-            return BulkPlanGenerator.of(seed, faultKinds);
-        }
-        if (seed >= OperatorPlanGenerator.FIRST_SEED) {
-            return OperatorPlanGenerator.of(seed, faultKinds);
-        }
-        return seed >= SmallLimitsPlanGenerator.FIRST_SEED
-                ? SmallLimitsPlanGenerator.of(seed, faultKinds)
-                : new PlanGenerator(seed).generate(faultKinds);
+        return new PlanGenerator(seed).generate(faultKinds);
     }
 
     private SimulationPlan generate(Set<FaultKind> all) {

@@ -2,6 +2,7 @@ package dev.minidynamo.teaching.simulator.generator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.teaching.simulator.ClientSteps;
 import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
@@ -39,7 +40,7 @@ class BulkPlanGeneratorTest {
     private static Stream<PlanStep.Request> requestsIn(PlanStep step) {
         return switch (step) {
             case PlanStep.Request request -> Stream.of(request);
-            case PlanStep.Batch batch -> batch.lines().stream();
+            case ClientSteps.Batch batch -> batch.lines().stream();
             default -> Stream.of();
         };
     }

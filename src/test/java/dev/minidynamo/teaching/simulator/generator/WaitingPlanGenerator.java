@@ -1,6 +1,7 @@
 package dev.minidynamo.teaching.simulator.generator;
 
 import dev.minidynamo.store.storage.wal.SyncMode;
+import dev.minidynamo.teaching.simulator.ClientSteps;
 import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.PlanStep.Verb;
@@ -150,8 +151,8 @@ public final class WaitingPlanGenerator {
         }
     }
 
-    private PlanStep.Listing listing(int node, String prefix, int limit, boolean mayReadKeys) {
-        return new PlanStep.Listing(
+    private ClientSteps.Listing listing(int node, String prefix, int limit, boolean mayReadKeys) {
+        return new ClientSteps.Listing(
                 arrival(),
                 node,
                 prefix,
@@ -181,9 +182,9 @@ public final class WaitingPlanGenerator {
         }
     }
 
-    private void follow(PlanStep.Followable read) {
+    private void follow(PlanStep.OfClient read) {
         steps.add(
-                new PlanStep.Waiting(
+                new ClientSteps.Waiting(
                         read,
                         !busy && random.nextInt(3) == 0 ? 1_000 + random.nextInt(4_000) : 60_000));
     }

@@ -37,7 +37,7 @@ public final class SimWaitingClient {
     }
 
     private final SimCluster cluster;
-    private final PlanStep.Waiting step;
+    private final ClientSteps.Waiting step;
     private final SimNode target;
     private final Observer observer;
 
@@ -46,7 +46,7 @@ public final class SimWaitingClient {
     /** The process at which the client waits, or null between two requests. */
     private @Nullable SimProcess waitsAt;
 
-    public SimWaitingClient(SimCluster cluster, PlanStep.Waiting step, Observer observer) {
+    public SimWaitingClient(SimCluster cluster, ClientSteps.Waiting step, Observer observer) {
         this.cluster = cluster;
         this.step = step;
         this.target = cluster.nodes.get(step.read().node());
@@ -98,7 +98,7 @@ public final class SimWaitingClient {
                                     SimBulkClient.options(get.quorum(config), get.strict()),
                                     this.<ReadOutcome>client(
                                             waitMillis, ReadState::of, observer::answered));
-            case PlanStep.Listing listing ->
+            case ClientSteps.Listing listing ->
                     node.extensions()
                             .waiting()
                             .awaitList(
@@ -107,6 +107,7 @@ public final class SimWaitingClient {
                                     SimBulkClient.options(listing, config),
                                     this.<ListOutcome>client(
                                             waitMillis, ReadState::of, observer::answered));
+            default -> throw new IllegalArgumentException("cannot wait for " + step.read());
         }
     }
 

@@ -55,7 +55,7 @@ public final class SimBulkClient {
         /**
          * Returns the receiver of the outcomes, also of those that come too late for the client.
          */
-        BatchListener arrived(PlanStep.Batch batch, Attempt attempt);
+        BatchListener arrived(ClientSteps.Batch batch, Attempt attempt);
     }
 
     /** Is notified before each page of a list is requested. */
@@ -75,12 +75,12 @@ public final class SimBulkClient {
      * Sends a batch. When the batch reaches its node, {@code listener} is called to supply the
      * receiver of the outcomes.
      */
-    public void send(PlanStep.Batch batch, Supplier<BatchListener> listener) {
+    public void send(ClientSteps.Batch batch, Supplier<BatchListener> listener) {
         send(batch, (_, _) -> listener.get());
     }
 
     /** Sends a batch. A client that sets a deadline first asks the node for the time. */
-    public void send(PlanStep.Batch batch, BatchObserver observer) {
+    public void send(ClientSteps.Batch batch, BatchObserver observer) {
         call(
                 batch.node(),
                 node -> {
@@ -98,8 +98,8 @@ public final class SimBulkClient {
      *
      * @param offsetMillis the time that the first node has reported, minus the client's own clock
      */
-    private void attempt(PlanStep.Batch batch, long offsetMillis, BatchObserver observer) {
-        PlanStep.ClientDeadline deadline = Objects.requireNonNull(batch.deadline());
+    private void attempt(ClientSteps.Batch batch, long offsetMillis, BatchObserver observer) {
+        ClientSteps.ClientDeadline deadline = Objects.requireNonNull(batch.deadline());
         long now = cluster.loop.nowMillis();
         Attempt attempt = new Attempt(now + offsetMillis + DEADLINE_MILLIS, now + GIVE_UP_MILLIS);
         if (now + deadline.linkMillis() > cluster.plan.activeMillis()) {
@@ -110,7 +110,7 @@ public final class SimBulkClient {
         cluster.after(
                 deadline.linkMillis(),
                 () -> call(batch.node(), node -> carryOut(node, batch, attempt, observer)));
-        PlanStep.Batch repetition = deadline.repetition();
+        ClientSteps.Batch repetition = deadline.repetition();
         if (repetition != null) {
             cluster.after(GIVE_UP_MILLIS, () -> attempt(repetition, offsetMillis, observer));
         }
@@ -120,7 +120,7 @@ public final class SimBulkClient {
      * Passes a batch to a node. A batch that consists of one write is sent as an ordinary request.
      */
     private void carryOut(
-            Node node, PlanStep.Batch batch, Attempt attempt, BatchObserver observer) {
+            Node node, ClientSteps.Batch batch, Attempt attempt, BatchObserver observer) {
         ClusterConfig config = node.ring().members().config();
         List<BatchLine> lines =
                 batch.lines().stream().map(line -> toLine(line, config, attempt)).toList();
@@ -159,11 +159,11 @@ public final class SimBulkClient {
     }
 
     /** Lists keys page by page, until the last page is reached or a page fails. */
-    public void list(PlanStep.Listing listing, PageObserver observer) {
+    public void list(ClientSteps.Listing listing, PageObserver observer) {
         list(listing, null, observer);
     }
 
-    private void list(PlanStep.Listing listing, @Nullable Key after, PageObserver observer) {
+    private void list(ClientSteps.Listing listing, @Nullable Key after, PageObserver observer) {
         Request.ListKeys request = firstPage(listing).following(after);
         call(
                 listing.node(),
@@ -182,11 +182,11 @@ public final class SimBulkClient {
                 });
     }
 
-    static Request.ListKeys firstPage(PlanStep.Listing listing) {
+    static Request.ListKeys firstPage(ClientSteps.Listing listing) {
         return new Request.ListKeys(rangeOf(listing), listing.reverse(), listing.limit());
     }
 
-    private static KeyRange rangeOf(PlanStep.Listing listing) {
+    private static KeyRange rangeOf(ClientSteps.Listing listing) {
         KeyRange range = KeyRange.ofPrefix(bytes(listing.prefix())).from(bytes(listing.start()));
         return listing.end().isEmpty() ? range : range.before(bytes(listing.end()));
     }
@@ -195,7 +195,7 @@ public final class SimBulkClient {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    static OperationOptions options(PlanStep.Listing listing, ClusterConfig config) {
+    static OperationOptions options(ClientSteps.Listing listing, ClusterConfig config) {
         int r = listing.quorum() > 0 ? listing.quorum() : config.r();
         return options(Math.min(r, config.n()), listing.strict()).withComplete(listing.complete());
     }

@@ -33,7 +33,7 @@ public final class EarlyRemovalPlanGenerator {
 
     static SimulationPlan of(long seed, Set<FaultKind> faultKinds) {
         long kind = KINDS.get(new SimRandom(seed).nextInt(KINDS.size()));
-        SimulationPlan base = PlanGenerator.of(kind + seed % PlanGenerator.MEMBERS, faultKinds);
+        SimulationPlan base = SeedPlans.of(kind + seed % PlanGenerator.MEMBERS, faultKinds);
         return new SimulationPlan(
                 seed, base.spec().withSizes(SimClusterSpec.Sizes.NEARLY_FULL), base.steps());
     }

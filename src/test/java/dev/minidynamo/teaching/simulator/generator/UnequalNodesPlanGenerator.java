@@ -1,6 +1,7 @@
 package dev.minidynamo.teaching.simulator.generator;
 
 import dev.minidynamo.store.storage.wal.SyncMode;
+import dev.minidynamo.teaching.simulator.ClientSteps;
 import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.PlanStep.Verb;
@@ -151,7 +152,7 @@ public final class UnequalNodesPlanGenerator {
         for (int i = 0; i < EXPORTS; i++) {
             long at = (long) BEGIN_MILLIS + random.nextInt(FLOW_MILLIS);
             steps.add(
-                    new PlanStep.Listing(
+                    new ClientSteps.Listing(
                             at,
                             random.nextInt(nodes),
                             /* prefix= */ "",

@@ -1,9 +1,10 @@
 package dev.minidynamo.teaching.simulator.generator;
 
+import dev.minidynamo.teaching.simulator.ClientSteps;
+import dev.minidynamo.teaching.simulator.ClientSteps.Recipe;
 import dev.minidynamo.teaching.simulator.FaultGroup;
 import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.PlanStep;
-import dev.minidynamo.teaching.simulator.PlanStep.Recipe;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNodeOptions;
 import dev.minidynamo.teaching.simulator.SimRandom;
@@ -84,7 +85,7 @@ public final class ConditionPlanGenerator {
         SimulationPlan base;
         do {
             long kind = KINDS.get(random.nextInt(KINDS.size()));
-            base = PlanGenerator.of(kind + random.nextInt((int) PlanGenerator.MEMBERS), faultKinds);
+            base = SeedPlans.of(kind + random.nextInt((int) PlanGenerator.MEMBERS), faultKinds);
         } while (!canBeExtended(base) || (unusualQuorums && base.spec().r() == base.spec().w()));
         return new ConditionPlanGenerator(random, base, faultKinds).generate(seed);
     }
@@ -231,7 +232,7 @@ public final class ConditionPlanGenerator {
             int node = random.nextInt(base.nodes());
             int requests = 4 + random.nextInt(16);
             steps.add(
-                    new PlanStep.ConditionalClient(
+                    new ClientSteps.ConditionalClient(
                             atMillis + random.nextInt(5),
                             nextId,
                             requests,
@@ -245,7 +246,7 @@ public final class ConditionPlanGenerator {
             }
         }
         steps.add(
-                new PlanStep.Listing(
+                new ClientSteps.Listing(
                         atMillis + random.nextInt(100),
                         random.nextInt(base.nodes()),
                         /* prefix= */ "",

@@ -32,7 +32,7 @@ import java.util.Set;
 public final class SmallLimitsPlanGenerator {
 
     /** The first seed of these plans. */
-    public static final long FIRST_SEED = 5_000_000_000L;
+    public static final long FIRST_SEED = PlanGenerator.OF_TESTS;
 
     /**
      * The number of keys that each plan writes first. With so many, copying them takes many

@@ -1,5 +1,6 @@
 package dev.minidynamo.teaching.simulator.generator;
 
+import dev.minidynamo.teaching.simulator.ClientSteps;
 import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.PlanStep.Verb;
@@ -55,7 +56,7 @@ public final class BulkPlanGenerator {
     static SimulationPlan of(long seed, Set<FaultKind> faultKinds) {
         long number = seed - FIRST_SEED;
         long kind = KINDS.get((int) (number % KINDS.size()));
-        SimulationPlan base = PlanGenerator.of(kind + number, faultKinds);
+        SimulationPlan base = SeedPlans.of(kind + number, faultKinds);
         BulkPlanGenerator generator = new BulkPlanGenerator(seed, base.spec());
         List<PlanStep> steps = new ArrayList<>(base.steps());
         generator.addTo(steps, faultKinds);
@@ -142,14 +143,15 @@ public final class BulkPlanGenerator {
             first.add(line(atMillis, verb, node, key, strict, 20));
             again.add(line(againMillis, verb, other, key, strict, 20));
         }
-        PlanStep.Batch repetition =
-                new PlanStep.Batch(againMillis, other, again, new PlanStep.ClientDeadline(0, null));
+        ClientSteps.Batch repetition =
+                new ClientSteps.Batch(
+                        againMillis, other, again, new ClientSteps.ClientDeadline(0, null));
         steps.add(
-                new PlanStep.Batch(
+                new ClientSteps.Batch(
                         atMillis,
                         node,
                         first,
-                        new PlanStep.ClientDeadline(linkMillis, repetition)));
+                        new ClientSteps.ClientDeadline(linkMillis, repetition)));
 
         long laterMillis = againMillis + random.nextInt(200);
         if (laterMillis <= spec.activeMillis()) {
@@ -201,7 +203,7 @@ public final class BulkPlanGenerator {
 
     private PlanStep listing(long atMillis, int node, boolean complete) {
         int limit = Math.max(1, spec.keys() / (1 + random.nextInt(4))) + random.nextInt(2);
-        return new PlanStep.Listing(
+        return new ClientSteps.Listing(
                 atMillis,
                 node,
                 PREFIXES.get(random.nextInt(PREFIXES.size())),
@@ -239,7 +241,7 @@ public final class BulkPlanGenerator {
             int bytes = random.nextInt(10) == 0 ? SimulationPlan.LARGE_BYTES : 20;
             lines.add(line(atMillis, verb, node, key, strict, bytes));
         }
-        return new PlanStep.Batch(atMillis, node, lines, null);
+        return new ClientSteps.Batch(atMillis, node, lines, null);
     }
 
     private PlanStep.Request line(

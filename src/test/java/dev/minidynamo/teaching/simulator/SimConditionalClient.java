@@ -39,7 +39,7 @@ public final class SimConditionalClient {
     }
 
     private final SimCluster cluster;
-    private final PlanStep.ConditionalClient step;
+    private final ClientSteps.ConditionalClient step;
     private final Observer observer;
     private final SimRandom random;
     private final Key key;
@@ -50,7 +50,7 @@ public final class SimConditionalClient {
     private PlanStep.@Nullable Request awaited;
 
     public SimConditionalClient(
-            SimCluster cluster, PlanStep.ConditionalClient step, Observer observer) {
+            SimCluster cluster, ClientSteps.ConditionalClient step, Observer observer) {
         this.cluster = cluster;
         this.step = step;
         this.observer = observer;
@@ -171,7 +171,7 @@ public final class SimConditionalClient {
         if (sent == step.requests() || now >= cluster.plan.activeMillis()) {
             return;
         }
-        boolean expires = verb == Verb.PUT && step.recipe() == PlanStep.Recipe.LOCK;
+        boolean expires = verb == Verb.PUT && step.recipe() == ClientSteps.Recipe.LOCK;
         PlanStep.Request request =
                 new PlanStep.Request(
                         now,
