@@ -115,11 +115,17 @@ public final class LocalCopiesController {
             throw new ProblemException(503, "too many reads of copies wait for the disk");
         }
         T result =
-                loopCaller.<T>await(done ->
+                loopCaller.<T>await(done -> {
+                    try {
                         read.accept(found -> {
                             readPermits.release();
                             done.accept(found);
-                        }));
+                        });
+                    } catch (RuntimeException bug) {
+                        readPermits.release();
+                        throw bug;
+                    }
+                });
         return ResponseEntity.ok()
                 .contentType(MediaType.APPLICATION_JSON)
                 .body(JsonMapping.MAPPER.writeValueAsString(result));
