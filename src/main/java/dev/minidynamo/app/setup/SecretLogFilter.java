@@ -1,17 +1,11 @@
 package dev.minidynamo.app.setup;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
-
-import dev.minidynamo.config.Settings;
-
-import org.slf4j.LoggerFactory;
 
 import java.util.List;
 import java.util.regex.Pattern;
@@ -35,21 +29,8 @@ final class SecretLogFilter extends Filter<ILoggingEvent> {
 
     private final List<String> secrets;
 
-    private SecretLogFilter(List<String> secrets) {
+    SecretLogFilter(List<String> secrets) {
         this.secrets = secrets;
-    }
-
-    /** Adds the filter to all appenders, unless there is nothing to hide. */
-    static void install(Settings settings) {
-        List<String> secrets = settings.confidential();
-        if (!secrets.isEmpty() && LoggerFactory.getILoggerFactory() instanceof LoggerContext logs) {
-            SecretLogFilter filter = new SecretLogFilter(secrets);
-            filter.start();
-            for (Logger logger : logs.getLoggerList()) {
-                logger.iteratorForAppenders()
-                        .forEachRemaining(appender -> appender.addFilter(filter));
-            }
-        }
     }
 
     @Override

@@ -80,8 +80,7 @@ public abstract class ServerProgram<S> {
         if (hasData()) {
             settings.requireSecretWithOtherCredentials();
         }
-        SecretLogFilter.install(settings);
-        ThreadLimitLogFilter.install();
+        LogFilters.install(settings);
         context.getBeanFactory().registerSingleton("settings", settings);
         if (!context.containsBean("serverProcess")) {
             context.getBeanFactory().registerSingleton("serverProcess", ServerProcess.JVM);
