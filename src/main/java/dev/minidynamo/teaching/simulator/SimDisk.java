@@ -87,6 +87,7 @@ public final class SimDisk implements Disk {
     private boolean refusedSyncWhileFull;
     private long refusedSyncs;
     private long operations;
+    private boolean observed;
     private long writesToMisdirection = -1;
     private Runnable misdirected = () -> {};
     private long crashAt = Long.MAX_VALUE;
@@ -213,7 +214,18 @@ public final class SimDisk implements Disk {
 
     // ---- operations of the process
 
+    /**
+     * While a disk is observed, its operations take no time, are not counted, and meet no injected
+     * error. So an observer's reads do not change which operation of the node fails.
+     */
+    public void setObserved(boolean isObserved) {
+        observed = isObserved;
+    }
+
     private void enter(Operation operation, String path) throws IOException {
+        if (observed) {
+            return;
+        }
         boolean syncs = operation == Operation.SYNC || operation == Operation.SYNC_DIRECTORY;
         costNanos += syncs ? syncNanos : OTHER_NANOS;
         long ordinal = operations++;

@@ -86,7 +86,15 @@ public final class SavedRun {
 
     private void listenTo(SimCluster repeated) {
         cluster = repeated;
-        recorder = new PlanRecorder(cluster, shownKeys());
+        recorder =
+                new PlanRecorder(cluster, shownKeys()) {
+                    @Override
+                    public void sample() {
+                        cluster.nodes.forEach(node -> node.disk().setObserved(true));
+                        super.sample();
+                        cluster.nodes.forEach(node -> node.disk().setObserved(false));
+                    }
+                };
         cluster.setListener(both(recorder, cluster.listener()));
     }
 
