@@ -23,7 +23,7 @@ class LocalCopiesControllerTest {
                         Scheduler.class,
                         call -> {
                             call.getArgument(0, Runnable.class).run();
-                            return true;
+                            return call.getMethod().getName().equals("attempt") ? true : null;
                         });
         try (var _ =
                 mockConstruction(
