@@ -9,6 +9,9 @@ public final class KeyHeaders {
     /** The time at which a value expires. */
     public static final String EXPIRES = "Dynamo-Expires";
 
+    /** Whether a request was {@code strict} or {@code sloppy}. */
+    public static final String CONSISTENCY = "Dynamo-Consistency";
+
     /** What each replica did. */
     public static final String REPLICAS = "Dynamo-Replicas";
 

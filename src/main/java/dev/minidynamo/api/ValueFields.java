@@ -56,7 +56,7 @@ public record ValueFields(
      * Returns a value as text, or null if it has to be sent as Base64. Values with control
      * characters are sent as Base64 too, because JSON needs six bytes for each such character.
      */
-    static @Nullable String plainText(byte[] value) {
+    public static @Nullable String plainText(byte[] value) {
         if (value.length > MAX_TEXT_BYTES) {
             return null;
         }

@@ -104,7 +104,12 @@ public final class KeyQuery {
     }
 
     String pathOfBatch() {
-        return "/kv" + text().replaceFirst("&", "?");
+        return "/kv" + asQueryString();
+    }
+
+    /** Returns the parameters after a question mark, or an empty text if there are none. */
+    public String asQueryString() {
+        return text().replaceFirst("&", "?");
     }
 
     private String text() {

@@ -63,7 +63,9 @@ public record DefaultCluster(int size, @Nullable Integer firstPort) {
     }
 
     static HostPort dashboard(@Nullable Integer firstPort) {
-        return new HostPort("127.0.0.1", firstPort == null ? DASHBOARD_PORT : firstPort);
+        int port = firstPort == null ? DASHBOARD_PORT : firstPort;
+        requireWithin("port", port, 1, HostPort.MAX_PORT);
+        return new HostPort("127.0.0.1", port);
     }
 
     /**

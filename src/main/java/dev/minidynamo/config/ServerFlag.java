@@ -85,6 +85,8 @@ public record ServerFlag(
                                     "The port of the dashboard, unless you have written your own"
                                         + " nodes.json; the nodes get the ports after it (default:"
                                         + " 8080 for the dashboard, 9001 and up for the nodes)."),
+                    text("port first-port", "PORT", Set.of(SIMULATE), OWN)
+                            .withHelp("The port of the lessons (default: 8080)."),
                     text("config", "FILE", OF_CLUSTER, OWN)
                             .withHelp("The file that describes the cluster (default: nodes.json)."),
                     text("heap", "SIZE", Set.of(MAIN), OWN)

@@ -5,7 +5,7 @@ import dev.minidynamo.config.Settings;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.control.web.ControlContentNegotiation;
-import dev.minidynamo.dashboard.control.web.FormOrJsonResolver;
+import dev.minidynamo.dashboard.control.web.RecordParameterResolver;
 import dev.minidynamo.dashboard.gate.ControlAccessFilter;
 import dev.minidynamo.dashboard.proxy.KeyProxyHandler;
 import dev.minidynamo.process.NodeProcessView;
@@ -90,7 +90,7 @@ class DashboardConfiguration implements WebMvcConfigurer {
 
     @Override
     public void addArgumentResolvers(List<HandlerMethodArgumentResolver> resolvers) {
-        resolvers.add(new FormOrJsonResolver());
+        resolvers.add(new RecordParameterResolver());
     }
 
     @Override

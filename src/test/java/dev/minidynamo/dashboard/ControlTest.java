@@ -80,13 +80,41 @@ class ControlTest extends AbstractDashboardTest {
     @Test
     void theFieldsOfAQueryAndAJsonBodyAreCombined() throws Exception {
         mvc.perform(
-                        post("/control/links?a=n1&seconds=3&unknown=1")
+                        post("/control/links?a=n1&seconds=3")
                                 .with(OWN)
                                 .contentType(MediaType.APPLICATION_JSON)
                                 .content("{\"b\":\"n2\",\"seconds\":7}"))
                 .andExpect(jsonPath("$.done").value(true))
                 .andExpect(
                         jsonPath("$.detail").value("The link between n1 and n2 is cut for 7 s."));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "split|seconds|wait",
+                "links?a=n1&b=n2|delay|a, b, kind, delayMillis, lossPercent, seconds",
+                "nodes/n1/snapshot|force|no fields"
+            })
+    void anUnknownFieldIsRefusedAndChangesNothing(String path, String field, String known)
+            throws Exception {
+        int before = nodes.all().getFirst().rules.get();
+        for (MockHttpServletRequestBuilder request :
+                List.of(
+                        post("/control/" + path).param(field, "5"),
+                        post("/control/" + path)
+                                .contentType(MediaType.APPLICATION_JSON)
+                                .content("{\"%s\":5}".formatted(field)))) {
+            mvc.perform(request.with(OWN))
+                    .andExpect(status().isBadRequest())
+                    .andExpect(
+                            jsonPath("$.detail")
+                                    .value(
+                                            "There is no field \"%s\"; this request takes %s."
+                                                    .formatted(field, known)));
+        }
+        assertThat(nodes.all().getFirst().rules.get()).isEqualTo(before);
     }
 
     @Test
@@ -102,7 +130,8 @@ class ControlTest extends AbstractDashboardTest {
         "nodes/.x/compact, 400",
         "nodes/.x/remove, 400",
         "nodes?id=.x, 400",
-        "nodes/n1/remove?dead=perhaps, 409"
+        "nodes/n1/remove?dead=perhaps, 400",
+        "heal?wait=perhaps, 400"
     })
     void anInvalidIdOrSwitchIsRefused(String path, int status) throws Exception {
         mvc.perform(post("/control/" + path).with(OWN)).andExpect(status().is(status));

@@ -67,6 +67,20 @@ public final class BenchOptions {
                     "The mode of each request: strict or sloppy (default: the nodes' setting).")
     public @Nullable String mode;
 
+    @Option(
+            names = "--r",
+            paramLabel = "R",
+            description =
+                    "The number of replicas that must answer a read (default: the cluster's R).")
+    public @Nullable Integer r;
+
+    @Option(
+            names = "--w",
+            paramLabel = "W",
+            description =
+                    "The number of replicas that must store a write (default: the cluster's W).")
+    public @Nullable Integer w;
+
     /**
      * The maximum time to wait for an answer. {@code BenchCommand} copies this field and {@link
      * #token} from its {@code ClientOptions}.

@@ -1,7 +1,10 @@
 package dev.minidynamo.cli.bench;
 
+import dev.minidynamo.api.KeyHeaders;
 import dev.minidynamo.cli.bench.LoadRun.Phase;
 import dev.minidynamo.cli.bench.YcsbWorkload.Operation;
+import dev.minidynamo.client.KeyQuery;
+import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.server.replication.HttpConnection;
 
 import org.jspecify.annotations.Nullable;
@@ -11,6 +14,7 @@ import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
 
@@ -35,11 +39,14 @@ final class LoadClient extends Thread {
     /** The number of digits in a key. Any 64-bit number fits, so all keys have the same length. */
     private static final int KEY_DIGITS = 20;
 
+    private static final int BAD_REQUEST = 400;
     private static final int NOT_FOUND = 404;
     private static final int FAILED = 0;
 
     private final BenchOptions options;
     private final LoadRun run;
+    private final String readQuery;
+    private final String writeQuery;
     private final @Nullable HttpConnection[] connections;
     private final SplittableRandom random = new SplittableRandom();
     private int target;
@@ -57,6 +64,16 @@ final class LoadClient extends Thread {
         setDaemon(true);
         this.options = run.options;
         this.run = run;
+        this.readQuery =
+                KeyQuery.NONE
+                        .mode(options.mode)
+                        .r(Objects.toString(options.r, null))
+                        .asQueryString();
+        this.writeQuery =
+                KeyQuery.NONE
+                        .mode(options.mode)
+                        .w(Objects.toString(options.w, null))
+                        .asQueryString();
         this.connections = new HttpConnection[run.targets.size()];
         this.target = firstTarget % connections.length;
     }
@@ -130,6 +147,10 @@ final class LoadClient extends Thread {
             }
             String error = error(response, writes, uri);
             if (error == null) {
+                if ("strict".equals(options.mode)
+                        && "sloppy".equals(response.headers().get(KeyHeaders.CONSISTENCY))) {
+                    run.sloppyDespiteStrict = true;
+                }
                 run.succeed();
                 return response.status();
             }
@@ -158,7 +179,19 @@ final class LoadClient extends Thread {
             return null;
         }
         if (response.status() < 200 || response.status() >= 300) {
-            return "status " + response.status() + " from " + uri.getAuthority();
+            // The reason says which option is wrong. Other reasons would differ for each request.
+            String why =
+                    response.status() == BAD_REQUEST
+                            ? new NodeClient.Response(
+                                            BAD_REQUEST,
+                                            new String(response.body(), StandardCharsets.UTF_8))
+                                    .detail()
+                            : "";
+            return "status "
+                    + response.status()
+                    + " from "
+                    + uri.getAuthority()
+                    + (why.isEmpty() ? "" : ": " + why);
         }
         return !writes && response.body().length != options.valueBytes
                 ? "value of a wrong length"
@@ -190,9 +223,7 @@ final class LoadClient extends Thread {
         String digits = Long.toString(key);
         StringBuilder head = new StringBuilder(writes ? "PUT " : "GET ").append(uri.getRawPath());
         head.append("/kv/user").repeat('0', KEY_DIGITS - digits.length()).append(digits);
-        if (options.mode != null) {
-            head.append("?mode=").append(options.mode);
-        }
+        head.append(writes ? writeQuery : readQuery);
         head.append(" HTTP/1.1\r\nHost: ").append(uri.getAuthority());
         if (options.token != null) {
             head.append("\r\nAuthorization: Bearer ").append(options.token);

@@ -58,6 +58,9 @@ public final class LoadRun {
     final BenchOptions options;
     final List<URI> targets;
 
+    /** Whether a strict request has got a sloppy response. */
+    volatile boolean sloppyDespiteStrict;
+
     /** The latencies of successful reads, in microseconds. */
     final Histogram reads = new ConcurrentHistogram(MAX_MICROS, SIGNIFICANT_DIGITS);
 
@@ -242,5 +245,9 @@ public final class LoadRun {
             progress.accept(text, (double) passed / millis);
         }
         return (2 * rate - firstHalfRate) / firstHalfRate;
+    }
+
+    public boolean wasSloppyDespiteStrict() {
+        return sloppyDespiteStrict;
     }
 }

@@ -32,6 +32,8 @@ abstract class AbstractKeyCommand extends AbstractClientCommand {
             description = "The key is percent-encoded, as in a%%09b for a key with a tab.")
     private boolean encoded;
 
+    private boolean hasWarnedOfSloppy;
+
     static byte[] utf8(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
@@ -118,9 +120,21 @@ abstract class AbstractKeyCommand extends AbstractClientCommand {
         KeyClient nodes =
                 line.action() == KeyLine.Action.GET ? client.readingClient() : client.client();
         try {
-            return nodes.send(line, mode.addTo(query), condition);
+            ServerAnswer answer = nodes.send(line, mode.addTo(query), condition);
+            warnIfSloppy(answer);
+            return answer;
         } finally {
             printWarningsOf(nodes);
+        }
+    }
+
+    final void warnIfSloppy(ServerAnswer answer) {
+        if (mode.isStrict()
+                && !hasWarnedOfSloppy
+                && answer.succeeded()
+                && "sloppy".equals(answer.header(KeyHeaders.CONSISTENCY))) {
+            hasWarnedOfSloppy = true;
+            warn(ClientOptions.Mode.SLOPPY_WARNING);
         }
     }
 
@@ -147,7 +161,7 @@ abstract class AbstractKeyCommand extends AbstractClientCommand {
                         .put("outcome", verb)
                         .put("url", response.server().name())
                         .put("version", response.header("ETag"))
-                        .put("consistency", response.header("Dynamo-Consistency"))
+                        .put("consistency", response.header(KeyHeaders.CONSISTENCY))
                         .put("replicas", replicas));
         printLine(verb + "  " + replicas);
         return OK;

@@ -22,6 +22,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -134,6 +135,8 @@ public final class BenchCommand extends AbstractClientCommand {
         requirePositive("value-bytes", options.valueBytes);
         requirePositive("connections", options.connections);
         requirePositive("runs", runs);
+        requirePositive("r", Objects.requireNonNullElse(options.r, 1));
+        requirePositive("w", Objects.requireNonNullElse(options.w, 1));
         if (!(options.rate >= 0)) {
             throw CommandException.invalidValue(
                     "rate", String.valueOf(options.rate), "a number, 0 or greater");
@@ -179,11 +182,15 @@ public final class BenchCommand extends AbstractClientCommand {
     private BenchResult measure(String name, List<URI> targets, boolean load)
             throws InterruptedException {
         ProgressLine progress = progressLine();
+        LoadRun run =
+                new LoadRun(options, targets, (text, done) -> progress.bar(done, name + text));
         try {
-            return new LoadRun(options, targets, (text, done) -> progress.bar(done, name + text))
-                    .run(load);
+            return run.run(load);
         } finally {
             progress.clear();
+            if (run.wasSloppyDespiteStrict()) {
+                warn(ClientOptions.Mode.SLOPPY_WARNING);
+            }
         }
     }
 
@@ -200,7 +207,9 @@ public final class BenchCommand extends AbstractClientCommand {
                                 options.rate > 0
                                         ? "open loop at %.0f/s".formatted(options.rate)
                                         : "closed loop",
-                                options.mode == null ? "" : ", " + options.mode));
+                                (options.mode == null ? "" : ", " + options.mode)
+                                        + (options.r == null ? "" : ", R=" + options.r)
+                                        + (options.w == null ? "" : ", W=" + options.w)));
         printLine(ROW_FORMAT.formatted("", "op/s", "mean ms", "p50", "p95", "p99", "p99.9", "max"));
         results.forEach(this::printRows);
     }
@@ -257,6 +266,8 @@ public final class BenchCommand extends AbstractClientCommand {
                 .put("connections", options.connections)
                 .put("rate", options.rate)
                 .put("mode", options.mode)
+                .put("r", options.r)
+                .put("w", options.w)
                 .put("operationsPerSecond", result.throughput())
                 .put("errorCount", result.errorCount())
                 .putPOJO("result", result);

@@ -104,6 +104,11 @@ class ClientOptions {
     /** The flag {@code --mode}. */
     static final class Mode {
 
+        static final String SLOPPY_WARNING =
+                "the response was sloppy despite --mode=strict, because the quorum is too small: a"
+                    + " strict read needs r + W > N, and a strict write needs w + R > N and w >="
+                    + " W.";
+
         @Option(
                 names = "--mode",
                 paramLabel = "MODE",
@@ -111,6 +116,10 @@ class ClientOptions {
                         "strict: only the key's own replicas count toward R and W; sloppy:"
                                 + " fallbacks count too (default: the nodes' setting).")
         private @Nullable String mode;
+
+        boolean isStrict() {
+            return "strict".equalsIgnoreCase(mode);
+        }
 
         KeyQuery addTo(KeyQuery query) {
             return query.mode(mode);

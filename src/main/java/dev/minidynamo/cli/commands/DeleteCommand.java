@@ -1,10 +1,14 @@
 package dev.minidynamo.cli.commands;
 
+import static java.net.HttpURLConnection.HTTP_BAD_REQUEST;
+
+import dev.minidynamo.api.KeyApiDescription;
 import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.api.ValueTextDecoder;
 import dev.minidynamo.client.ConditionHeader;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
+import dev.minidynamo.client.ServerAnswer;
 import dev.minidynamo.client.bulk.KeyDeletion;
 import dev.minidynamo.config.CommandException;
 
@@ -15,6 +19,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import java.io.Console;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -90,7 +95,19 @@ public final class DeleteCommand extends AbstractKeyCommand {
         if (key != null) {
             ConditionHeader condition = ifMatch == null ? null : ConditionHeader.ifMatch(ifMatch);
             KeyLine delete = KeyLine.delete(keyToDelete(key)).replacing(context);
-            return reportWrite(send(delete, KeyQuery.NONE.w(w), condition), "deleted");
+            ServerAnswer response = send(delete, KeyQuery.NONE.w(w), condition);
+            if (response.status() == HTTP_BAD_REQUEST
+                    && context == null
+                    && condition == null
+                    && isCart(delete.key())) {
+                return reportRefusal(
+                        response,
+                        new CommandException(
+                                "this key can have several values, and a delete removes only those"
+                                        + " that you have read; run get with --json, and pass its"
+                                        + " context with --context."));
+            }
+            return reportWrite(response, "deleted");
         }
         if (context != null || ifMatch != null) {
             throw new CommandException(
@@ -102,6 +119,13 @@ public final class DeleteCommand extends AbstractKeyCommand {
             throw new CommandException("the prefix is empty; to delete all keys, use --all.");
         }
         return deleteMany(Objects.requireNonNullElse(prefix, ""));
+    }
+
+    private boolean isCart(byte[] name) {
+        KeyApiDescription api = client.client().capabilities().describe();
+        String text = new String(name, StandardCharsets.UTF_8);
+        return !api.equals(KeyApiDescription.UNKNOWN)
+                && api.siblings().stream().anyMatch(text::startsWith);
     }
 
     private int deleteMany(String beginning) {

@@ -2,6 +2,7 @@ package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.api.KeyHeaders;
 import dev.minidynamo.api.KeyLine;
+import dev.minidynamo.api.ValueFields;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.ServerAnswer;
 
@@ -53,6 +54,7 @@ public final class GetCommand extends AbstractKeyCommand {
     }
 
     private int print(ServerAnswer response) throws IOException {
+        warnIfSloppy(response);
         if (response.status() == CommandClient.NOT_FOUND) {
             json(Map.of("found", false));
             if (!json) {
@@ -101,11 +103,15 @@ public final class GetCommand extends AbstractKeyCommand {
                         .put("url", response.server().name())
                         .put("version", response.header("ETag"))
                         .put("contentType", response.header("Content-Type"))
-                        .put("consistency", response.header("Dynamo-Consistency"))
+                        .put("consistency", response.header(KeyHeaders.CONSISTENCY))
                         .put("replicas", response.header(KeyHeaders.REPLICAS));
         String expires = response.header(KeyHeaders.EXPIRES);
         if (expires != null) {
             result.put("expiresAtMillis", Long.parseLong(expires));
+        }
+        String text = ValueFields.plainText(response.http().bytes());
+        if (text != null) {
+            result.put("value", text);
         }
         String context = response.header(KeyHeaders.CONTEXT);
         return (context == null ? result : result.put("context", context))

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
 import java.io.OutputStreamWriter;
@@ -41,6 +42,9 @@ public final class ListCommand extends AbstractClientCommand {
             defaultValue = "",
             description = "List only the keys that begin with this text.")
     private String prefix = "";
+
+    @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "The same as --prefix.")
+    private @Nullable String prefixArgument;
 
     @Option(
             names = "--start",
@@ -114,7 +118,15 @@ public final class ListCommand extends AbstractClientCommand {
             throw new CommandException(
                     CommandException.USAGE, "--limit is " + limit + "; it must be 1 or more.");
         }
-        ListRange range = ListRange.of(prefix, start, end, this::firstKey);
+        if (prefixArgument != null && isGiven("--prefix")) {
+            throw new CommandException("the prefix is given twice; leave out PREFIX or --prefix.");
+        }
+        ListRange range =
+                ListRange.of(
+                        prefixArgument == null ? prefix : prefixArgument,
+                        start,
+                        end,
+                        this::firstKey);
         if (range.hasEqualBounds()) {
             printError(
                     "--start and --end are the same key, and --end is excluded, so the list is"

@@ -5,6 +5,7 @@ import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.client.ConditionHeader;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.config.CommandException;
+import dev.minidynamo.config.DurationParser;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,7 @@ import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 
 /** {@code put KEY [VALUE|-]}: stores a value. */
 @Command(
@@ -31,8 +33,10 @@ public final class PutCommand extends AbstractKeyCommand {
 
     @Option(
             names = "--ttl",
-            paramLabel = "SECONDS",
-            description = "The time until the value expires (default: never).")
+            paramLabel = "TIME",
+            description =
+                    "The time until the value expires, such as 30m, or a number of seconds"
+                            + " (default: never).")
     private @Nullable String ttl;
 
     @Option(
@@ -80,9 +84,24 @@ public final class PutCommand extends AbstractKeyCommand {
     @Override
     int run() {
         ConditionHeader condition = condition();
+        String seconds = ttl == null ? null : secondsOf(ttl);
         KeyLine put = KeyLine.put(keyToWrite(key), body(), contentType).replacing(context);
         return reportWrite(
-                send(put, KeyQuery.NONE.w(w).ttl(ttl).expires(expires), condition), "stored");
+                send(put, KeyQuery.NONE.w(w).ttl(seconds).expires(expires), condition), "stored");
+    }
+
+    /** A node takes whole seconds, so a part of a second is rounded up. */
+    private static String secondsOf(String time) {
+        if (time.matches("\\d+")) {
+            return time;
+        }
+        try {
+            Duration duration = DurationParser.parse(time);
+            return String.valueOf(duration.toSeconds() + (duration.toNanosPart() > 0 ? 1 : 0));
+        } catch (IllegalArgumentException e) {
+            throw CommandException.invalidValue(
+                    "ttl", time, "a number of seconds, or " + DurationParser.ACCEPTED);
+        }
     }
 
     private @Nullable ConditionHeader condition() {

@@ -41,6 +41,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.FileSystemException;
 import java.nio.file.InvalidPathException;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -64,6 +65,21 @@ public final class CommandErrorPrinter
      */
     private static final Pattern CREDENTIAL =
             Pattern.compile("(?is)((?:secret|token|password)[= ]).+|(?<=://).*(?=@)");
+
+    /** Returns our command for a word that other stores use, or null. */
+    private static @Nullable String meantBy(String word) {
+        return switch (word.toLowerCase(Locale.ROOT)) {
+            case "set" -> "put";
+            case "del", "rm" -> "delete";
+            case "ls", "keys", "scan" -> "list";
+            case "watch" -> "get KEY --watch";
+            case "version" -> "--version";
+            case "member", "members" -> "nodes";
+            case "ping", "info", "health", "endpoint" -> "status";
+            case "kill", "restart", "pause", "resume", "split", "heal" -> "fault " + word;
+            default -> null;
+        };
+    }
 
     /** Suppresses Spring's own report of a failure that has an expected reason. */
     @Override
@@ -106,12 +122,18 @@ public final class CommandErrorPrinter
 
     @Override
     public int handleParseException(ParameterException error, String[] arguments) {
-        String sentence = sentence(error);
+        // A later word may be one of our commands, as in "member list", and cause another error.
+        String meant = arguments.length == 0 ? null : meantBy(arguments[0]);
+        String sentence = meant == null ? sentence(error) : didYouMean(arguments[0], meant);
         for (String argument : arguments) {
             sentence = sentence.replace(argument, withoutCredential(argument));
         }
         printSentence(sentence, error.getCommandLine().getErr());
         return CommandException.USAGE;
+    }
+
+    private static String didYouMean(String typed, String meant) {
+        return "unknown command \"%s\"; did you mean %s?".formatted(typed, meant);
     }
 
     private static String withoutCredential(String argument) {
@@ -143,8 +165,11 @@ public final class CommandErrorPrinter
                             .toList();
             return commands.isEmpty()
                     ? "unexpected argument \"" + argument + "\"; see " + name + " --help."
-                    : "unknown command \"%s\"; the commands are %s."
-                            .formatted(argument, String.join(", ", commands));
+                    : SpellingSuggester.nearest(argument.toLowerCase(Locale.ROOT), commands)
+                            .map(near -> didYouMean(argument, near))
+                            .orElse(
+                                    "unknown command \"%s\"; the commands are %s."
+                                            .formatted(argument, String.join(", ", commands)));
         }
         String flag = argument.split("=", 2)[0];
         List<String> flags =

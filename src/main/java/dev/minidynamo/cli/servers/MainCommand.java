@@ -7,6 +7,7 @@ import dev.minidynamo.cli.commands.BenchCommand;
 import dev.minidynamo.cli.commands.DeleteCommand;
 import dev.minidynamo.cli.commands.ExplainCommand;
 import dev.minidynamo.cli.commands.ExportCommand;
+import dev.minidynamo.cli.commands.FaultCommand;
 import dev.minidynamo.cli.commands.GetCommand;
 import dev.minidynamo.cli.commands.ImportCommand;
 import dev.minidynamo.cli.commands.ListCommand;
@@ -78,11 +79,13 @@ public final class MainCommand extends AbstractServerCommand {
                     ImportCommand.class,
                     StatusCommand.class,
                     NodesCommand.class,
+                    FaultCommand.class,
                     ScenarioCommand.class,
                     LessonsCommand.class,
                     BenchCommand.class,
                     StartCacheCommand.class,
-                    AutoComplete.GenerateCompletion.class);
+                    AutoComplete.GenerateCompletion.class,
+                    CommandLine.HelpCommand.class);
 
     private MainCommand() {}
 
@@ -180,7 +183,8 @@ public final class MainCommand extends AbstractServerCommand {
         }
         for (Class<?> command : COMMANDS) {
             if (args[0].equals(command.getAnnotation(Command.class).name())
-                    && command != AutoComplete.GenerateCompletion.class) {
+                    && command != AutoComplete.GenerateCompletion.class
+                    && command != CommandLine.HelpCommand.class) {
                 return List.of(command);
             }
         }
@@ -196,6 +200,10 @@ public final class MainCommand extends AbstractServerCommand {
             case "simulate" -> FlagOptions.addTo(spec, ServerFlag.Command.SIMULATE);
             case "generate-completion" ->
                     spec.usageMessage().description("Print a completion script for bash and zsh.");
+            case "help" ->
+                    spec.usageMessage()
+                            .header(new String[0])
+                            .description("Shows the help of a command.");
             default -> {}
         }
         // Only the commands that start servers accept unknown arguments, which may be Spring's

@@ -10,11 +10,29 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The fields of the requests to {@code /control}, as one record for each kind of request. Each
- * field may be missing.
+ * field may be missing, and all other fields are refused.
  */
 public final class ControlForms {
 
     private ControlForms() {}
+
+    /** With {@code wait}, the response comes when the nodes have noticed the action. */
+    public record Fault(@JsonProperty("wait") @Nullable String untilNoticed) {
+
+        public boolean waits() {
+            return isTrue("wait", untilNoticed);
+        }
+    }
+
+    public record Removal(@Nullable String dead) {
+
+        public boolean isDead() {
+            return isTrue("dead", dead);
+        }
+    }
+
+    /** With {@code download}, browsers save the report of a scenario as a file. */
+    public record Report(@Nullable String download) {}
 
     /** Either one new node, optionally with its name, or the size that the cluster is to have. */
     public record NewNodes(@Nullable String id, @Nullable String count) {
@@ -109,6 +127,14 @@ public final class ControlForms {
                     number("lossPercent", lossPercent, 0),
                     number("seconds", seconds, DEFAULT_SECONDS));
         }
+    }
+
+    private static boolean isTrue(String name, @Nullable String field) {
+        if (!stripped(field).matches("true|false|")) {
+            throw ControlException.badRequest(
+                    name + " is \"" + field + "\"; it must be true or false.");
+        }
+        return stripped(field).equals("true");
     }
 
     private static String stripped(@Nullable String field) {

@@ -36,7 +36,7 @@ class ClientCommandsTest extends CommandLineFixture {
             assertThat(run("put", url, "a/b c", "v")).isZero();
             assertThat(stub.values()).containsKey("/kv?key=a%2Fb%20c");
             assertThat(run("get", url, "--json", "a/b c")).isZero();
-            assertThat(out.toString()).contains("\"valueBase64\" : \"dg==\"");
+            assertThat(out.toString()).contains("\"valueBase64\" : \"dg==\"", "\"value\" : \"v\"");
             assertThat(run("delete", url, "a/b c")).isZero();
             assertThat(run("get", url, "a/b c")).isEqualTo(1);
             assertOneSentence("the key \"a/b c\" does not exist.");
@@ -50,6 +50,56 @@ class ClientCommandsTest extends CommandLineFixture {
         try (KeyValueStub stub = new KeyValueStub(n -> n == 1 ? 503 : 0)) {
             assertThat(run((command + " --url=" + stub.uri()).split(" "))).isNotZero();
             assertThat(stub.asked()).singleElement().asString().startsWith("GET ");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "put k v --ttl=30m, PUT /kv?key=k&ttl=1800 v",
+        "put k v --ttl=1500ms, PUT /kv?key=k&ttl=2 v",
+        "put k v --ttl=90, PUT /kv?key=k&ttl=90 v",
+        "list session/, prefix=session%2F&"
+    })
+    void anArgumentReachesTheNode(String command, String request) throws IOException {
+        try (KeyValueStub stub = new KeyValueStub(n -> 0)) {
+            run((command + " --url=" + stub.uri()).split(" "));
+            assertThat(stub.asked().getLast()).contains(request);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"strict, sloppy, 1", "strict, strict, 0", "sloppy, sloppy, 0"})
+    void aStrictCommandWarnsOfASloppyResponse(String mode, String response, long warnings)
+            throws IOException {
+        try (KeyValueStub stub = new KeyValueStub(n -> 200)) {
+            stub.answerWithHeader("Dynamo-Replicas", "n1=ack");
+            stub.answerWithHeader("Dynamo-Consistency", response);
+            assertThat(run("get", "k", "--r=1", "--mode=" + mode, "--url=" + stub.uri())).isZero();
+            assertThat(err.toString().lines().filter(line -> line.contains("was sloppy")).count())
+                    .isEqualTo(warnings);
+        }
+    }
+
+    @Test
+    void benchSendsRWithReadsAndWWithWrites() throws IOException {
+        try (KeyValueStub stub = new KeyValueStub(n -> 0)) {
+            run(
+                    "bench",
+                    "--url=" + stub.uri(),
+                    "--r=1",
+                    "--w=3",
+                    "--workload=F",
+                    "--keys=5",
+                    "--connections=1",
+                    "--warm-up=0",
+                    "--duration=500ms");
+            assertThat(
+                            stub.asked().stream()
+                                    .filter(request -> request.contains(" /kv/user"))
+                                    .map(request ->
+                                            request.replaceFirst(
+                                                    "(?s)^(\\w+) /kv/user\\d+(\\S*).*", "$1$2")))
+                    .containsOnly("GET?r=1", "PUT?w=3");
         }
     }
 

@@ -126,6 +126,7 @@ class ConditionalCommandsTest extends CommandLineFixture {
                     put seat bob --expires=1 --if-match=* | milliseconds since 1970
                     put seat bob --expires=1 --ttl=1 | exclude each other
                     put cart/a milk --if-absent | cannot have a condition
+                    delete cart/a | pass its context with --context
                     delete cart/a --if-match=* | cannot have a condition
                     """)
     void aWrongCombinationIsExplainedAndChangesNothing(String command, String explanation) {

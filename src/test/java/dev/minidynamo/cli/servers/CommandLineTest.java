@@ -83,8 +83,27 @@ class CommandLineTest extends CommandLineFixture {
             delimiter = '|',
             value = {
                 "frob|unknown command \"frob\"; the commands are agent, console, init, put, get,"
-                    + " delete, explain, list, export, import, status, nodes, scenario, simulate,"
-                    + " bench, start-cache, generate-completion.",
+                        + " delete, explain, list, export, import, status, nodes, fault, scenario,"
+                        + " simulate, bench, start-cache, generate-completion, help.",
+                "set k v|unknown command \"set\"; did you mean put?",
+                "del get|unknown command \"del\"; did you mean delete?",
+                "rm k|unknown command \"rm\"; did you mean delete?",
+                "ls|unknown command \"ls\"; did you mean list?",
+                "keys *|unknown command \"keys\"; did you mean list?",
+                "watch k|unknown command \"watch\"; did you mean get KEY --watch?",
+                "version|unknown command \"version\"; did you mean --version?",
+                "member list|unknown command \"member\"; did you mean nodes?",
+                "stauts|unknown command \"stauts\"; did you mean status?",
+                "list a --prefix=b|the prefix is given twice; leave out PREFIX or --prefix.",
+                "put k v --ttl=soon|ttl is \"soon\"; it must be a number of seconds, or a duration"
+                        + " such as 1500ms, 1m30s or PT1M30S.",
+                "fault kill|fault kill needs a node, as in: fault kill n2.",
+                "fault split n3|fault split applies to the whole cluster; leave out \"n3\".",
+                "fault crash n1|the action is \"crash\"; it must be one of kill, restart, pause,"
+                        + " resume, split, heal.",
+                "simulate --port=70000|port is \"70000\"; it must be a whole number from 1 to"
+                        + " 65535.",
+                "bench --r=0|r is \"0\"; it must be a whole number from 1.",
                 "get|Missing required parameter: 'KEY'; see mini-dynamo get --help.",
                 "agent|Missing required option: '--node=ID'; see mini-dynamo agent --help.",
                 "--kvwal --id=n1|Expected parameter for option '--kvwal' but found '--id=n1'; see"
@@ -222,6 +241,12 @@ class CommandLineTest extends CommandLineFixture {
                 .containsKey("get")
                 .doesNotContainKeys("put", "agent");
         assertThat(MainCommand.commandLine("--id=n1").getSubcommands()).isEmpty();
+    }
+
+    @Test
+    void helpShowsTheHelpOfACommand() {
+        assertThat(run("help", "put")).isZero();
+        assertThat(out.toString()).startsWith("Usage: mini-dynamo put").contains("--ttl");
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.minidynamo.client.NodeApi;
 import dev.minidynamo.dashboard.console.ConsoleService;
 import dev.minidynamo.dashboard.control.ControlForms;
 import dev.minidynamo.dashboard.control.ControlService;
+import dev.minidynamo.dashboard.control.FaultWaiter;
 import dev.minidynamo.dashboard.live.TrafficGenerator;
 import dev.minidynamo.dashboard.scenario.Intervention;
 import dev.minidynamo.dashboard.scenario.ScenarioReport;
@@ -15,7 +16,6 @@ import dev.minidynamo.process.NodeProcessControl;
 import dev.minidynamo.web.ProblemException;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.TypeMismatchException;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -28,7 +28,6 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.ModelAndView;
@@ -68,26 +67,34 @@ class ControlController {
     private final ScenarioService scenarios;
     private final TrafficGenerator traffic;
     private final FormResponses forms;
+    private final FaultWaiter waiter;
 
     ControlController(
             ControlService control,
             ConsoleService console,
             ScenarioService scenarios,
             TrafficGenerator traffic,
-            FormResponses forms) {
+            FormResponses forms,
+            FaultWaiter waiter) {
         this.control = control;
         this.console = console;
         this.scenarios = scenarios;
         this.traffic = traffic;
         this.forms = forms;
+        this.waiter = waiter;
     }
 
     @PostMapping("/nodes/{id}/{action}")
-    Done act(@PathVariable String id, @PathVariable String action) {
+    Done act(@PathVariable String id, @PathVariable String action, ControlForms.Fault form) {
+        boolean waits = form.waits();
         NodeProcessControl.Action known = NodeProcessControl.Action.of(action);
         control.requireNode(id);
         String outage = control.stopsWrites(id, known) ? "Without " + id : null;
-        return intervene(Intervention.of(known, id), outage, () -> control.act(id, known));
+        Done done = intervene(Intervention.of(known, id), outage, () -> control.act(id, known));
+        if (waits) {
+            waiter.awaitNoticed(id, known);
+        }
+        return done;
     }
 
     /**
@@ -144,7 +151,7 @@ class ControlController {
     }
 
     @PostMapping("/nodes")
-    Joined add(@FormOrJson ControlForms.NewNodes form) {
+    Joined add(ControlForms.NewNodes form) {
         Integer size = form.clusterSize();
         String id = Objects.requireNonNullElse(form.id(), "");
         if (size != null && size <= control.addresses().size()) { // nothing changes
@@ -166,7 +173,8 @@ class ControlController {
      * node that will never come back.
      */
     @PostMapping("/nodes/{id}/remove")
-    Done remove(@PathVariable String id, @RequestParam(defaultValue = "false") boolean dead) {
+    Done remove(@PathVariable String id, ControlForms.Removal form) {
+        boolean dead = form.isDead();
         control.requireRemovable(ControlForms.nodeId(id));
         return intervene(
                 new Intervention("remove " + id, "removed " + id),
@@ -175,12 +183,12 @@ class ControlController {
     }
 
     @DeleteMapping("/nodes/{id}")
-    Done deleteNode(@PathVariable String id, @RequestParam(defaultValue = "false") boolean dead) {
-        return remove(id, dead);
+    Done deleteNode(@PathVariable String id, ControlForms.Removal form) {
+        return remove(id, form);
     }
 
     @PostMapping("/links")
-    Done injectLinkFault(@FormOrJson ControlForms.Link form) {
+    Done injectLinkFault(ControlForms.Link form) {
         LinkFaultRequest fault = form.fault();
         control.requireNode(fault.a().value());
         control.requireNode(fault.b().value());
@@ -195,21 +203,33 @@ class ControlController {
 
     /** Cuts all links between the first half of the nodes and the others. */
     @PostMapping("/split")
-    Done split() {
-        return intervene(
-                new Intervention("split the network", "split the network"),
-                control.splitStopsWrites() ? "With the network split" : null,
-                control::split);
+    Done split(ControlForms.Fault form) {
+        boolean waits = form.waits();
+        Done done =
+                intervene(
+                        new Intervention("split the network", "split the network"),
+                        control.splitStopsWrites() ? "With the network split" : null,
+                        control::split);
+        if (waits) {
+            waiter.awaitSplit();
+        }
+        return done;
     }
 
     @PostMapping("/heal")
-    Done heal() {
-        return intervene(Intervention.HEAL, null, control::healAll);
+    Done heal(ControlForms.Fault form) {
+        boolean waits = form.waits();
+        Done done = intervene(Intervention.HEAL, null, control::healAll);
+        if (!waits) {
+            return done;
+        }
+        waiter.awaitSettled();
+        return new Done("All faults have ended, and the cluster is settled.");
     }
 
     @DeleteMapping("/links")
-    Done deleteLinkFaults() {
-        return heal();
+    Done deleteLinkFaults(ControlForms.Fault form) {
+        return heal(form);
     }
 
     @PostMapping("/samples")
@@ -223,7 +243,7 @@ class ControlController {
 
     /** Starts or stops the load that {@link TrafficGenerator} describes. */
     @PostMapping("/traffic")
-    Done switchTraffic(@FormOrJson ControlForms.Traffic form) {
+    Done switchTraffic(ControlForms.Traffic form) {
         if (!form.starts()) {
             traffic.stop();
             return new Done("Traffic is off. Its keys are being removed.");
@@ -236,7 +256,7 @@ class ControlController {
 
     @PostMapping("/scenarios/{name}")
     @ResponseStatus(HttpStatus.ACCEPTED)
-    ScenarioRun start(@PathVariable String name, @FormOrJson ControlForms.ScenarioStart form) {
+    ScenarioRun start(@PathVariable String name, ControlForms.ScenarioStart form) {
         Duration pause = Duration.ofSeconds(form.pauseSeconds());
         // Refuses an unknown name before the traffic is stopped.
         ScenarioService.Entry _ = scenarios.find(name);
@@ -263,13 +283,11 @@ class ControlController {
         return abort(name);
     }
 
-    /** With {@code download}, browsers save the report as a file. */
     @GetMapping("/scenarios/{name}")
-    ResponseEntity<ScenarioReport> report(
-            @PathVariable String name, @RequestParam(required = false) @Nullable String download) {
+    ResponseEntity<ScenarioReport> report(@PathVariable String name, ControlForms.Report form) {
         ScenarioService.Entry entry = scenarios.find(name);
         BodyBuilder answer = ResponseEntity.ok().contentType(MediaType.APPLICATION_JSON);
-        if (download != null) {
+        if (form.download() != null) {
             answer.header(
                     HttpHeaders.CONTENT_DISPOSITION,
                     "attachment; filename=\"scenario-" + name + ".json\"");
@@ -289,14 +307,14 @@ class ControlController {
 
     /**
      * Returns the refusal for a failure, or throws the failure again if it is a bug, which the
-     * server then logs and answers with 500. Spring and Jetty report a parameter that they cannot
-     * read by an exception whose cause is an {@link IllegalArgumentException}.
+     * server then logs and answers with 500. Jetty reports a form that it cannot read by an
+     * exception whose cause is an {@link IllegalArgumentException}.
      */
     private static ControlException refusalOrThrow(RuntimeException failure) {
         if (failure instanceof ControlException refusal) {
             return refusal;
         }
-        if (failure instanceof TypeMismatchException || ProblemException.isBadForm(failure)) {
+        if (ProblemException.isBadForm(failure)) {
             return new ControlException(String.valueOf(failure.getMessage()), failure);
         }
         throw failure;

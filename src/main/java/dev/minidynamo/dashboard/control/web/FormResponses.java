@@ -25,7 +25,6 @@ import org.springframework.web.servlet.support.RequestContextUtils;
 import org.springframework.web.servlet.view.json.JacksonJsonView;
 import org.springframework.web.util.UrlPathHelper;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -114,8 +113,7 @@ class FormResponses implements ResponseBodyAdvice<Object> {
         if (!ControlContentNegotiation.acceptsHtml(request)) {
             return new ModelAndView(new JacksonJsonView(), "question", asked.question);
         }
-        Map<String, String> fields = new LinkedHashMap<>();
-        request.getParameterMap().forEach((name, values) -> fields.put(name, values[0]));
+        Map<String, String> fields = ControlFields.ofQueryAndForm(request);
         fields.computeIfPresent("from", (_, _) -> origin());
         return new ModelAndView("confirm")
                 .addObject("question", asked.question)
