@@ -4,7 +4,6 @@ import dev.minidynamo.api.ExplainResponse;
 import dev.minidynamo.api.ExplainResponse.Replica;
 import dev.minidynamo.api.RequestOutcome;
 import dev.minidynamo.api.SiblingValue;
-import dev.minidynamo.client.NodeClient.Response;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 
 import org.jspecify.annotations.Nullable;
@@ -80,12 +79,12 @@ public record ConsoleResult(
     }
 
     static ConsoleResult of(
-            ConsoleForm form, Response answer, String curl, ClusterSnapshot cluster) {
-        ExplainResponse response = answer.as(ExplainResponse.class);
+            ConsoleForm form, ExplainedRequest sent, String curl, ClusterSnapshot cluster) {
+        ExplainResponse response = sent.response();
         if (response == null) {
-            return refused(answer.refusal(form.node()), curl);
+            return refused(sent.why(), curl);
         }
-        if (answer.status() == HttpStatus.BAD_REQUEST.value() && deletesUnreadCart(form, cluster)) {
+        if (sent.status() == HttpStatus.BAD_REQUEST.value() && deletesUnreadCart(form, cluster)) {
             return refused(
                     "Delete removes only the values that the client has read. Press Get first.",
                     curl);
@@ -96,7 +95,7 @@ public record ConsoleResult(
         Map<String, List<Row>> rounds = ReplicaRounds.of(form, response, cluster);
         byte[] value = response.valueBase64();
         return new ConsoleResult(
-                answer.ok() || response.siblings().size() > 1,
+                sent.status() <= HttpStatus.MULTIPLE_CHOICES.value(),
                 explanation.mayBeOld(),
                 headline,
                 response,

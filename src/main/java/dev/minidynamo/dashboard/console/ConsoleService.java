@@ -6,10 +6,8 @@ import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.api.KeyReplicasReport;
 import dev.minidynamo.client.ClientException;
-import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.Server;
-import dev.minidynamo.client.ServerAnswer;
 import dev.minidynamo.config.Settings;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
@@ -28,12 +26,6 @@ import java.util.stream.IntStream;
 /** Sends the console's requests for keys to the nodes, and converts the answers for the page. */
 @Service
 public class ConsoleService {
-
-    /**
-     * The timeout of a request for a key. It is longer than a node's own timeout, so that the
-     * console shows the node's answer.
-     */
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(8);
 
     /**
      * The timeout for looking up a key's replicas or listing hints. It is short, because the page
@@ -83,34 +75,30 @@ public class ConsoleService {
     }
 
     public ConsoleResult run(ConsoleForm form) {
-        String curl = "";
         try {
             Server node = new Server(form.node(), address(form.node()));
             KeyLine request = form.request();
-            curl = form.curl(url(form.node()), http.keyCredential());
-            ServerAnswer answer =
-                    KeyClient.ofNode(http, node, REQUEST_TIMEOUT)
-                            .send(request, form.query().explained(), form.condition());
-            return ConsoleResult.of(form, answer.http(), curl, poller.snapshot());
+            String curl = form.curl(url(form.node()), http.keyCredential());
+            ExplainedRequest sent =
+                    ExplainedRequest.send(http, node, request, form.query(), form.condition());
+            return sent.status() == 0
+                    ? ConsoleResult.refused(sent.why() + otherNodeThan(form.node()), curl)
+                    : ConsoleResult.of(form, sent, curl, poller.snapshot());
         } catch (IllegalArgumentException e) {
             return ConsoleResult.refused(String.valueOf(e.getMessage()), "");
-        } catch (ClientException e) {
-            return e.kind() == ClientException.Kind.INVALID
-                    ? ConsoleResult.refused(StringUtils.capitalize(e.sentence()), "")
-                    : ConsoleResult.refused(silence(form.node()), curl);
+        } catch (ClientException invalid) {
+            return ConsoleResult.refused(StringUtils.capitalize(invalid.sentence()), "");
         }
     }
 
-    private String silence(String node) {
-        List<String> others =
-                poller.snapshot()
-                        .running()
-                        .map(NodeSnapshot::id)
-                        .filter(id -> !id.equals(node))
-                        .toList();
-        return node
-                + " did not answer."
-                + (others.isEmpty() ? "" : " Try through " + others.getFirst() + ".");
+    private String otherNodeThan(String node) {
+        return poller.snapshot()
+                .running()
+                .map(NodeSnapshot::id)
+                .filter(id -> !id.equals(node))
+                .findFirst()
+                .map(other -> " Try through " + other + ".")
+                .orElse("");
     }
 
     /** Makes one node ask the others what they store of a key. */

@@ -2,32 +2,28 @@ package dev.minidynamo.dashboard.console;
 
 import static dev.minidynamo.dashboard.cluster.DisplayFormat.list;
 
-import dev.minidynamo.api.CellPreview;
 import dev.minidynamo.api.ExplainResponse;
 import dev.minidynamo.api.ExplainResponse.Replica;
 import dev.minidynamo.api.RequestOutcome;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.cluster.NetworkSplit;
 import dev.minidynamo.dashboard.console.ResponseExplanation.Outcome;
+import dev.minidynamo.dashboard.console.ResponseFacts.MissedWrite;
 import dev.minidynamo.dashboard.live.ValueLabel;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswer.Kind;
 
 import org.springframework.util.StringUtils;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 
 /**
  * Says why a request got its response, for the console, the big screen and the editor's conditional
  * writes. The sentences claim only what a node has confirmed or reported, so they do not name a
- * node that had not responded yet.
+ * node that had not responded yet. {@link ResponseFacts} decides which sentence applies.
  */
 public final class ResponseExplainer {
 
@@ -36,13 +32,10 @@ public final class ResponseExplainer {
      */
     public record UnseenPut(ValueLabel value, long overwrittenAtMillis) {}
 
-    /** A write that a read has missed, and the node that has it as a copy or as a hint. */
-    private record MissedWrite(String node, CellPreview cell) {}
-
     private final ConsoleForm form;
     private final ExplainResponse response;
     private final ClusterSnapshot cluster;
-    private final List<UnseenPut> unseen;
+    private final ResponseFacts facts;
 
     /** {@code unseen} has such puts of the same key, the oldest first. */
     public ResponseExplainer(
@@ -53,7 +46,7 @@ public final class ResponseExplainer {
         this.form = form;
         this.response = response;
         this.cluster = cluster;
-        this.unseen = unseen;
+        this.facts = new ResponseFacts(form, response, cluster, unseen);
     }
 
     public ResponseExplanation explain() {
@@ -175,9 +168,9 @@ public final class ResponseExplainer {
      */
     private String quorumOfWrite() {
         String done = StringUtils.capitalize(done().word());
-        long stored = successes();
+        long stored = facts.successes();
         int n = cluster.config().n();
-        return stored < n && fallbacks().isEmpty()
+        return stored < n && facts.fallbacks().isEmpty()
                 ? "%s. %d of %d replicas %s enough for the answer (W=%d)."
                         .formatted(
                                 done, stored, n, stored == 1 ? "was" : "were", response.required())
@@ -191,7 +184,7 @@ public final class ResponseExplainer {
     private String withHints(String headline) {
         List<String> sentences = new ArrayList<>(List.of(headline));
         Set<String> others = new TreeSet<>(response.hinted());
-        for (Replica fallback : fallbacks()) {
+        for (Replica fallback : facts.fallbacks()) {
             sentences.add(
                     fallback.node() + " stored it as a hint for " + fallback.standsFor() + ".");
             others.remove(fallback.standsFor());
@@ -200,62 +193,40 @@ public final class ResponseExplainer {
         return String.join(" ", sentences);
     }
 
-    /** Returns the fallbacks that have acknowledged a write. They store it as a hint. */
-    private List<Replica> fallbacks() {
-        return response.replicas().stream()
-                .filter(replica -> replica.standsFor() != null && replica.kind() == Kind.ACK)
-                .toList();
-    }
-
     private String whyWritten() {
-        if (!form.context().isEmpty()) {
-            return form.puts()
-                    ? quoted(ValueLabel.ofText(form.value()), "It")
-                            + " replaced the values that the client had read."
-                    : "It removed the values that the client had read.";
-        }
-        List<String> ahead = nodes(replica -> replica.kind() == Kind.SUPERSEDED);
-        if (!ahead.isEmpty()) {
-            return list(ahead) + " already had a later write.";
-        }
-        List<String> owners = nodes(replica -> replica.standsFor() == null && hasStored(replica));
-        List<String> keepers = nodes(replica -> replica.standsFor() != null && hasStored(replica));
-        if (keepers.isEmpty() && response.hinted().isEmpty()) {
-            return owners.size() == 1
-                    ? "The copy on %s was enough.".formatted(list(owners))
-                    : "The copies on %s were enough.".formatted(list(owners));
-        }
-        if (keepers.isEmpty()) {
-            return "It went to %s, with a hint for %s."
-                    .formatted(list(owners), list(response.hinted()));
-        }
-        Set<String> targets = new TreeSet<>();
-        response.replicas().stream()
-                .filter(ResponseExplainer::hasStored)
-                .map(Replica::standsFor)
-                .filter(Objects::nonNull)
-                .forEach(targets::add);
-        if (keepers.contains(form.node())) {
-            // The coordinator keeps the hints that no fallback takes.
-            targets.addAll(response.hinted());
-        }
-        return "It went %sto %s as a hint for %s."
-                .formatted(
-                        owners.isEmpty() ? "" : "to " + list(owners) + ", and ",
-                        list(keepers),
-                        list(List.copyOf(targets)));
+        List<String> owners = facts.storingOwners();
+        return switch (facts.writeCause()) {
+            case REPLACED_SIBLINGS ->
+                    form.puts()
+                            ? quoted(ValueLabel.ofText(form.value()), "It")
+                                    + " replaced the values that the client had read."
+                            : "It removed the values that the client had read.";
+            case SUPERSEDED -> list(facts.ahead()) + " already had a later write.";
+            case OWNERS ->
+                    owners.size() == 1
+                            ? "The copy on %s was enough.".formatted(list(owners))
+                            : "The copies on %s were enough.".formatted(list(owners));
+            case OWNERS_AND_HINTS ->
+                    "It went to %s, with a hint for %s."
+                            .formatted(list(owners), list(response.hinted()));
+            case FALLBACKS ->
+                    "It went %sto %s as a hint for %s."
+                            .formatted(
+                                    owners.isEmpty() ? "" : "to " + list(owners) + ", and ",
+                                    list(facts.keepers()),
+                                    list(facts.targetsOfKeepers()));
+        };
     }
 
     // ---- reads
 
     private ResponseExplanation read() {
-        Outcome outcome =
-                response.outcome() == RequestOutcome.NOT_FOUND
-                        ? Outcome.NOT_FOUND
-                        : missedWrite().isPresent() ? Outcome.OLD : Outcome.FOUND;
-        boolean mayBeOld = mayBeOld();
+        boolean mayBeOld = facts.mayBeOld();
         return new ResponseExplanation(
-                outcome, mayBeOld, mayBeOld ? oldHeadline() : quorumOfRead(), whyRead());
+                facts.outcomeOfRead(),
+                mayBeOld,
+                mayBeOld ? oldHeadline() : quorumOfRead(),
+                whyRead());
     }
 
     private String quorumOfRead() {
@@ -269,22 +240,9 @@ public final class ResponseExplainer {
         return "%s. %s answered (R=%d).".formatted(found, successfulNodes(), response.required());
     }
 
-    /**
-     * Whether W nodes may have stored a newer write that a sloppy read did not see: W primaries
-     * that did not answer, or W running nodes on the other side of a network split.
-     */
-    private boolean mayBeOld() {
-        long answeringOwners =
-                answered().stream().filter(replica -> replica.standsFor() == null).count();
-        int unreachable = cluster.availability().unreachableFrom(form.node()).size();
-        return !"strict".equals(response.consistency())
-                && Math.max(cluster.config().n() - answeringOwners, unreachable)
-                        >= cluster.config().w();
-    }
-
     private String oldHeadline() {
         List<String> unreachable = cluster.availability().unreachableFrom(form.node());
-        int count = answered().size();
+        int count = facts.answered().size();
         String answering =
                 count == 1 ? "the one replica that answered" : "the replicas that answered";
         boolean late =
@@ -302,92 +260,39 @@ public final class ResponseExplainer {
     }
 
     private String whyRead() {
-        Optional<MissedWrite> missed = missedWrite();
-        if (missed.isPresent()) {
-            return whyMissed(missed.get());
-        }
         int values = response.siblings().size();
-        if (values > 1) {
-            return values == 2
-                    ? "Neither write had seen the other. Unlike most keys, this one keeps both."
-                    : "No write had seen the others, so this key kept all %d.".formatted(values);
-        }
-        List<String> answering = answering();
-        String answered = list(answering);
-        if (cluster.nodes().stream().anyMatch(node -> isOnOtherSide(node.id()))
-                && answering.stream().noneMatch(this::isOnOtherSide)) {
-            return "%s answered from what its own side had.".formatted(form.node());
-        }
-        if (mayBeOld()) {
-            return "Only %s answered.".formatted(answered);
-        }
-        if (response.outcome() == RequestOutcome.NOT_FOUND) {
-            return "%s answered, and %s.".formatted(answered, response.why());
-        }
-        if (!response.place().primaries().contains(form.node())
-                && !answering.contains(form.node())) {
-            return "%s is not an owner, so it got the answers of %s."
-                    .formatted(form.node(), answered);
-        }
-        return overwritten()
-                .map(value -> "The last write wins, so “%s” is lost.".formatted(value.text()))
-                .orElse(answered + " answered.");
+        String answered = list(facts.answering());
+        return switch (facts.readCause()) {
+            case MISSED_WRITE -> whyMissed(facts.missedWrite().orElseThrow());
+            case SIBLINGS ->
+                    values == 2
+                            ? "Neither write had seen the other. Unlike most keys, this one keeps"
+                                    + " both."
+                            : "No write had seen the others, so this key kept all %d."
+                                    .formatted(values);
+            case OWN_SIDE -> "%s answered from what its own side had.".formatted(form.node());
+            case FEW_ANSWERS -> "Only %s answered.".formatted(answered);
+            case NO_VALUE -> "%s answered, and %s.".formatted(answered, response.why());
+            case NOT_AN_OWNER ->
+                    "%s is not an owner, so it got the answers of %s."
+                            .formatted(form.node(), answered);
+            case OVERWRITTEN ->
+                    "The last write wins, so “%s” is lost."
+                            .formatted(facts.overwritten().orElseThrow().text());
+            case QUORUM -> answered + " answered.";
+        };
     }
 
     private String whyMissed(MissedWrite missed) {
-        String write = quoted(ValueLabel.newest(missed.cell), "a later write");
-        String answered = list(answering());
-        if ("strict".equals(response.mode())) {
+        String write = quoted(ValueLabel.newest(missed.cell()), "a later write");
+        String answered = list(facts.answering());
+        if (facts.isStrict()) {
             return "%s lacked %s. A strict read can miss a sloppy write."
                     .formatted(answered, write);
         }
-        return isOnOtherSide(missed.node)
+        return facts.isOnOtherSide(missed.node())
                 ? "%s could not reach the other side, which had %s.".formatted(form.node(), write)
-                : "Only %s answered, and %s had %s.".formatted(answered, missed.node, write);
-    }
-
-    /**
-     * Returns the latest value that was put from the console, and that the writer of the value of
-     * this read could not see. Any other value was replaced on purpose, and is not lost.
-     */
-    private Optional<ValueLabel> overwritten() {
-        if (cluster.ring().keepsSiblings(form.key().key())) {
-            return Optional.empty();
-        }
-        return unseen.reversed().stream()
-                .filter(put -> put.overwrittenAtMillis() == versionMillis())
-                .map(UnseenPut::value)
-                .filter(value -> value.literal() && !ValueLabel.of(response).contains(value))
-                .findFirst();
-    }
-
-    /**
-     * Returns the newest write on the nodes that did not answer a read, if it is newer than the
-     * answer. The result is empty for a cart, because there a later write need not replace an
-     * earlier one.
-     */
-    private Optional<MissedWrite> missedWrite() {
-        List<String> answering = answering();
-        long answeredMillis = versionMillis();
-        return cluster.copies().compare(form.key().key(), cluster.ring()).holdings().stream()
-                .filter(holding -> !answering.contains(holding.node().value()))
-                .flatMap(holding ->
-                        holding.cells().map(cell -> new MissedWrite(holding.node().value(), cell)))
-                .filter(write -> response.context() == null && !write.cell.unreadable())
-                .filter(write -> write.cell.version().wallMillis() > answeredMillis)
-                .filter(write -> answeredMillis > 0 || !write.cell.alive().isEmpty())
-                .max(Comparator.comparing(write -> write.cell.version()));
-    }
-
-    /**
-     * Whether cut links separate a node from the coordinator. It is not enough that the nodes
-     * consider each other down, because they also do so for a moment after a split has been healed.
-     */
-    private boolean isOnOtherSide(String node) {
-        return NetworkSplit.of(cluster)
-                .filter(NetworkSplit::cut)
-                .filter(split -> split.separates(form.node(), node))
-                .isPresent();
+                : "Only %s answered, and %s had %s.".formatted(answered, missed.node(), write);
     }
 
     // ---- refusals
@@ -406,53 +311,29 @@ public final class ResponseExplainer {
     }
 
     private String whyRefused() {
-        if (response.why() == null) {
-            // The node has refused the request before it looked for the key's replicas.
-            return StringUtils.capitalize(reportedReason(response)) + ".";
-        }
-        boolean strict = "strict".equals(response.mode());
-        List<String> unreachable = unreachable(strict);
-        int owners = response.place().primaries().size();
-        int candidates = owners + (strict ? 0 : response.place().fallbacks().size());
-        if (candidates - unreachable.size() < response.required() && !unreachable.isEmpty()) {
-            String needed =
-                    strict
-                            ? "%d of the %d owners".formatted(response.required(), owners)
-                            : DisplayFormat.count(response.required(), "node");
-            return "It needed %s, but %s could not reach %s."
-                    .formatted(needed, form.node(), list(unreachable));
-        }
-        List<String> answering =
-                nodes(replica -> replica.standsFor() == null && replica.kind().isAnswer());
-        if (form.reads() && !unreachable.isEmpty() && answering.size() < response.required()) {
-            return "It needed %s, but %s."
-                    .formatted(
-                            DisplayFormat.count(response.required(), "answer"),
-                            answering.isEmpty()
-                                    ? "no owner answered"
-                                    : "of the owners only " + list(answering) + " answered");
-        }
-        return StringUtils.capitalize(reportedReason(response)) + ".";
-    }
-
-    /**
-     * Returns the nodes that the coordinator could not reach. Its answer does not list the
-     * fallbacks that are down, so these are taken from the state of the cluster.
-     */
-    private List<String> unreachable(boolean strict) {
-        Set<String> down = new TreeSet<>(nodes(replica -> replica.kind() == Kind.DOWN));
-        if (!strict) {
-            List<String> listed = nodes(_ -> true);
-            response.place().fallbacks().stream()
-                    .filter(node -> !listed.contains(node))
-                    .filter(node ->
-                            !cluster.runs(node)
-                                    || cluster.availability()
-                                            .unreachableFrom(form.node())
-                                            .contains(node))
-                    .forEach(down::add);
-        }
-        return List.copyOf(down);
+        return switch (facts.refusalCause()) {
+            case UNREACHABLE -> {
+                String needed =
+                        facts.isStrict()
+                                ? "%d of the %d owners"
+                                        .formatted(
+                                                response.required(),
+                                                response.place().primaries().size())
+                                : DisplayFormat.count(response.required(), "node");
+                yield "It needed %s, but %s could not reach %s."
+                        .formatted(needed, form.node(), list(facts.unreachable()));
+            }
+            case FEW_OWNERS ->
+                    "It needed %s, but %s."
+                            .formatted(
+                                    DisplayFormat.count(response.required(), "answer"),
+                                    facts.answeringOwners().isEmpty()
+                                            ? "no owner answered"
+                                            : "of the owners only "
+                                                    + list(facts.answeringOwners())
+                                                    + " answered");
+            case REPORTED -> StringUtils.capitalize(reportedReason(response)) + ".";
+        };
     }
 
     // ---- what the response reports
@@ -464,39 +345,11 @@ public final class ResponseExplainer {
     }
 
     private String successfulNodes() {
-        return DisplayFormat.count(successes(), fallbacks().isEmpty() ? "replica" : "node");
-    }
-
-    private List<Replica> answered() {
-        return response.replicas().stream().filter(replica -> replica.kind().isAnswer()).toList();
-    }
-
-    private long successes() {
-        return response.acknowledged() != null ? response.acknowledged() : answered().size();
-    }
-
-    private long versionMillis() {
-        return Objects.requireNonNullElse(response.writtenAtMillis(), 0L);
-    }
-
-    private List<String> answering() {
-        return nodes(replica -> replica.kind().isAnswer());
+        return DisplayFormat.count(
+                facts.successes(), facts.fallbacks().isEmpty() ? "replica" : "node");
     }
 
     private static String quoted(ValueLabel label, String otherwise) {
         return label.literal() ? "“" + label.text() + "”" : otherwise;
-    }
-
-    private static boolean hasStored(Replica replica) {
-        return replica.kind() == Kind.ACK;
-    }
-
-    private List<String> nodes(Predicate<Replica> filter) {
-        return response.replicas().stream()
-                .filter(filter)
-                .map(Replica::node)
-                .distinct()
-                .sorted()
-                .toList();
     }
 }

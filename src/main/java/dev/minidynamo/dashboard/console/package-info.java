@@ -1,6 +1,6 @@
 /**
- * The console of the dashboard: sends one request for a key, and explains the response ({@code
- * ResponseExplainer}).
+ * Sends one request for a key ({@code ExplainedRequest}), and explains the response ({@code
+ * ResponseExplainer}). The rest of the package is the console of the dashboard.
  */
 @NullMarked
 package dev.minidynamo.dashboard.console;

@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard.scenario;
 
 import dev.minidynamo.dashboard.cluster.NodeStart;
-import dev.minidynamo.dashboard.scenario.ScenarioCluster.Write;
+import dev.minidynamo.dashboard.console.ExplainedRequest;
 import dev.minidynamo.dashboard.scenario.ScenarioDisplay.Focus;
 import dev.minidynamo.dashboard.scenario.ScenarioKeySet.Word;
 
@@ -132,13 +132,13 @@ final class DurabilityScenario implements Scenario.Script {
     }
 
     private void writeWhile(AtomicBoolean writing, String coordinator) {
-        Write write;
+        ExplainedRequest write;
         do {
             int number = tried.incrementAndGet();
             String key = operations.key("order-" + number);
             String value = ScenarioKeySet.word(number, Word.FIRST);
             write = cluster.write(coordinator, key, value);
-            if (write.acknowledged()) {
+            if (write.succeeded()) {
                 acknowledged.put(key, value);
             }
         } while (writing.get() && write.status() != 0);

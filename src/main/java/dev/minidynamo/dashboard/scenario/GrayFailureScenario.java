@@ -3,7 +3,7 @@ package dev.minidynamo.dashboard.scenario;
 import static dev.minidynamo.dashboard.scenario.ScenarioOperations.duration;
 
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.scenario.ScenarioCluster.Write;
+import dev.minidynamo.dashboard.console.ExplainedRequest;
 import dev.minidynamo.dashboard.scenario.ScenarioKeySet.Word;
 import dev.minidynamo.process.NodeProcessControl.Action;
 
@@ -128,7 +128,7 @@ final class GrayFailureScenario implements Scenario.Script {
         long[] micros = new long[MEASURED_WRITES];
         for (int i = 0; i < micros.length; i++) {
             String key = operations.key("order-" + ++orders);
-            Write write = cluster.write(writer, key, ScenarioKeySet.word(i, Word.FIRST));
+            ExplainedRequest write = cluster.write(writer, key, ScenarioKeySet.word(i, Word.FIRST));
             operations.checkStored(key, write);
             micros[i] = write.micros();
         }

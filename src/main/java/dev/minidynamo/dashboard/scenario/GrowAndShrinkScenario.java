@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard.scenario;
 
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.scenario.ScenarioCluster.Write;
+import dev.minidynamo.dashboard.console.ExplainedRequest;
 import dev.minidynamo.dashboard.scenario.ScenarioKeySet.Word;
 import dev.minidynamo.store.model.NodeId;
 
@@ -126,10 +126,10 @@ final class GrowAndShrinkScenario implements Scenario.Script {
             String key = operations.key("order-" + i);
             String value = ScenarioKeySet.word(i, Word.FIRST);
             try {
-                Write write = cluster.write(staying.get(i % staying.size()), key, value);
+                ExplainedRequest write = cluster.write(staying.get(i % staying.size()), key, value);
                 String read = cluster.get(staying.get((i + 1) % staying.size()), key);
-                if (!write.acknowledged()) {
-                    return write.describe(key);
+                if (!write.succeeded()) {
+                    return ScenarioExchange.describe("write", key, write);
                 }
                 if (!value.equals(read)) {
                     return key + " was written and could not be read.";

@@ -3,8 +3,8 @@ package dev.minidynamo.dashboard.scenario;
 import static dev.minidynamo.api.ScenarioKeyNames.withoutRun;
 
 import dev.minidynamo.client.ConditionHeader;
-import dev.minidynamo.dashboard.scenario.ScenarioCluster.Read;
-import dev.minidynamo.dashboard.scenario.ScenarioCluster.Write;
+import dev.minidynamo.dashboard.console.ExplainedRequest;
+import dev.minidynamo.dashboard.console.QuorumChoice;
 
 import org.jspecify.annotations.Nullable;
 
@@ -80,15 +80,23 @@ final class LastSeatScenario implements Scenario.Script {
     private void offerPlainSeat() throws InterruptedException {
 
         operations.show(List.of(plainSeat));
-        operations.checkStored(plainSeat, cluster.writeStrictly(ann.node, plainSeat, FREE, null));
+        operations.checkStored(
+                plainSeat, cluster.write(ann.node, plainSeat, FREE, QuorumChoice.STRICT));
         bothRead(plainSeat);
     }
 
     private void offerGuardedSeat() {
         operations.show(List.of(plainSeat, guardedSeat));
-        Write offer = cluster.writeStrictly(ann.node, guardedSeat, FREE, ConditionHeader.IF_ABSENT);
+        ExplainedRequest offer =
+                cluster.write(
+                        ann.node,
+                        guardedSeat,
+                        FREE,
+                        "",
+                        QuorumChoice.STRICT,
+                        ConditionHeader.IF_ABSENT);
         operations.check(
-                offer.acknowledged(),
+                offer.succeeded(),
                 "The cluster did not accept a conditional write. " + offer.why());
 
         bothRead(guardedSeat);
@@ -96,7 +104,7 @@ final class LastSeatScenario implements Scenario.Script {
 
     private void bothRead(String seat) {
         for (Customer customer : List.of(ann, bob)) {
-            Read read = read(customer, seat, FREE);
+            ExplainedRequest read = read(customer, seat, FREE);
             readVersions.put(customer, read.version());
             String request =
                     "%s reads %s through %s (strict)"
@@ -119,10 +127,11 @@ final class LastSeatScenario implements Scenario.Script {
     }
 
     private void bobLoses() {
-        Write booking = bookIfUnchanged(bob);
+        ExplainedRequest booking = bookIfUnchanged(bob);
         operations.check(
                 booking.status() == 412,
-                booking.describe(guardedSeat) + " It should have got 412.");
+                ScenarioExchange.describe("write", guardedSeat, booking)
+                        + " It should have got 412.");
         read(bob, guardedSeat, ann.name);
         operations.evidence("the booking got 412, and the seat is still Ann's");
     }
@@ -137,19 +146,22 @@ final class LastSeatScenario implements Scenario.Script {
     }
 
     private void showSeat(String seat, Customer holder, String explanation) {
-        Read read = read(holder, seat, holder.name);
+        ExplainedRequest read = read(holder, seat, holder.name);
         operations.show(
                 ScenarioExchange.of(seat, "Get " + withoutRun(seat) + " (strict)", read)
                         .compared(explanation, List.of()));
     }
 
-    private Write bookIfUnchanged(Customer customer) {
+    private ExplainedRequest bookIfUnchanged(Customer customer) {
         String version = Objects.requireNonNull(readVersions.get(customer));
         return book(customer, guardedSeat, ConditionHeader.ifMatch('"' + version + '"'));
     }
 
-    private Write book(Customer customer, String seat, @Nullable ConditionHeader condition) {
-        Write write = cluster.writeStrictly(customer.node, seat, customer.name, condition);
+    private ExplainedRequest book(
+            Customer customer, String seat, @Nullable ConditionHeader condition) {
+        ExplainedRequest write =
+                cluster.write(
+                        customer.node, seat, customer.name, "", QuorumChoice.STRICT, condition);
         String request =
                 customer.name
                         + " books "
@@ -160,8 +172,8 @@ final class LastSeatScenario implements Scenario.Script {
         return write;
     }
 
-    private Read read(Customer customer, String seat, String expected) {
-        Read read = cluster.readStrictly(customer.node, seat);
+    private ExplainedRequest read(Customer customer, String seat, String expected) {
+        ExplainedRequest read = cluster.read(customer.node, seat, QuorumChoice.STRICT);
         operations.check(
                 read.values().equals(List.of(expected)),
                 "A read of %s returned %s instead of [%s]."

@@ -3,7 +3,7 @@ package dev.minidynamo.dashboard.scenario;
 import static dev.minidynamo.dashboard.scenario.ScenarioOperations.duration;
 
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.scenario.ScenarioCluster.Write;
+import dev.minidynamo.dashboard.console.ExplainedRequest;
 
 import java.util.List;
 
@@ -54,13 +54,13 @@ final class QuorumLossScenario implements Scenario.Script {
                         this::writeAfter));
     }
 
-    private Write write(String key, String value) {
+    private ExplainedRequest write(String key, String value) {
         return cluster.write(nodes.getFirst(), key, value);
     }
 
     private void writeBefore() {
         operations.show(List.of(before, during, after));
-        Write write = write(before, "mint");
+        ExplainedRequest write = write(before, "mint");
         operations.showPut(nodes.getFirst(), before, "mint", write);
         operations.checkStored(before, write);
         operations.evidence("the write succeeded after " + DisplayFormat.micros(write.micros()));
@@ -86,14 +86,15 @@ final class QuorumLossScenario implements Scenario.Script {
         checkRefused(write(during, "leek"));
     }
 
-    private void checkRefused(Write write) {
+    private void checkRefused(ExplainedRequest write) {
         operations.showPut(nodes.getFirst(), during, "leek", write);
         operations.check(
-                write.status() == 503, write.describe(during) + " It should have got 503.");
+                write.status() == 503,
+                ScenarioExchange.describe("write", during, write) + " It should have got 503.");
         refusalMicros = write.micros();
-        String counts = write.rejected() ? "nothing was stored" : write.counts() + " acknowledged";
+        String effect = write.rejected() ? "nothing was stored" : "it may still take effect";
         operations.evidence(
-                "refused with 503 after " + DisplayFormat.micros(refusalMicros) + ": " + counts);
+                "refused with 503 after " + DisplayFormat.micros(refusalMicros) + ": " + effect);
     }
 
     private void writeAfter() throws InterruptedException {
@@ -102,7 +103,7 @@ final class QuorumLossScenario implements Scenario.Script {
                 cluster.await(
                         "a write to succeed",
                         () -> {
-                            Write write = write(after, "plum");
+                            ExplainedRequest write = write(after, "plum");
                             operations.checkStored(after, write);
                             operations.showPut(nodes.getFirst(), after, "plum", write);
                             return true;

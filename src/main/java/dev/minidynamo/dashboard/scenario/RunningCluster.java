@@ -14,6 +14,8 @@ import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeStart;
+import dev.minidynamo.dashboard.console.ExplainedRequest;
+import dev.minidynamo.dashboard.console.QuorumChoice;
 import dev.minidynamo.dashboard.control.ControlService;
 import dev.minidynamo.process.ControlException;
 import dev.minidynamo.process.LinkFaultRequest;
@@ -134,30 +136,19 @@ final class RunningCluster implements ScenarioCluster {
     }
 
     @Override
-    public Read read(String coordinator, String key) {
-        return client.read(coordinator, key);
+    public ExplainedRequest tryRead(String coordinator, String key, QuorumChoice quorum) {
+        return client.read(coordinator, key, quorum);
     }
 
     @Override
-    public Read readStrictly(String coordinator, String key) {
-        return client.readStrictly(coordinator, key);
-    }
-
-    @Override
-    public Write write(
-            String coordinator, String key, @Nullable String value, String context, int w) {
-        return client.write(coordinator, key, value, context, w);
-    }
-
-    @Override
-    public Write writeStrictly(
-            String coordinator, String key, String value, @Nullable ConditionHeader condition) {
-        return client.writeStrictly(coordinator, key, value, condition);
-    }
-
-    @Override
-    public Write writeSloppily(String coordinator, String key, String value) {
-        return client.writeSloppily(coordinator, key, value);
+    public ExplainedRequest write(
+            String coordinator,
+            String key,
+            @Nullable String value,
+            String context,
+            QuorumChoice quorum,
+            @Nullable ConditionHeader condition) {
+        return client.write(coordinator, key, value, context, quorum, condition);
     }
 
     @Override

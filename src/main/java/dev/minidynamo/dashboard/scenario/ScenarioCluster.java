@@ -2,12 +2,13 @@ package dev.minidynamo.dashboard.scenario;
 
 import dev.minidynamo.api.KeyReplicasReport;
 import dev.minidynamo.api.NodeReport;
-import dev.minidynamo.api.RequestOutcome;
 import dev.minidynamo.api.SettledCheck;
 import dev.minidynamo.client.ConditionHeader;
 import dev.minidynamo.client.Polling;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeStart;
+import dev.minidynamo.dashboard.console.ExplainedRequest;
+import dev.minidynamo.dashboard.console.QuorumChoice;
 import dev.minidynamo.process.NodeProcessControl;
 import dev.minidynamo.process.NodeProcessControl.Action;
 import dev.minidynamo.process.ProcessState;
@@ -31,41 +32,6 @@ import java.util.function.Consumer;
  * nodes do not do what it asks.
  */
 interface ScenarioCluster {
-
-    /**
-     * The result of a write; the status is 0 if there was no answer.
-     *
-     * @param outcome the word of a {@link RequestOutcome}, or an empty text
-     * @param why the node's own sentence about a failure, or an empty text
-     * @param writtenAtMillis the time in its version; 0 if it has none
-     */
-    record Write(
-            int status,
-            String version,
-            long writtenAtMillis,
-            String outcome,
-            String counts,
-            long micros,
-            String why) {
-
-        /** Returns a sentence about the response to this write. */
-        String describe(String key) {
-            return "The write of %s got %s. %s"
-                    .formatted(key, status == 0 ? "no response" : status, why)
-                    .strip();
-        }
-
-        boolean acknowledged() {
-            return status >= 200 && status < 300;
-        }
-
-        boolean rejected() {
-            return outcome.equals(RequestOutcome.REJECTED.word());
-        }
-    }
-
-    /** The sorted values that a read found, and the context for a write that replaces them. */
-    record Read(List<String> values, String context, String version) {}
 
     // ---- the nodes
 
@@ -106,24 +72,22 @@ interface ScenarioCluster {
 
     // ---- requests
 
-    /** Reads all values of a key with the default quorum. */
-    Read read(String coordinator, String key);
-
-    Read readStrictly(String coordinator, String key);
+    /** Reads a key. A failure of the request is in the result. */
+    ExplainedRequest tryRead(String coordinator, String key, QuorumChoice quorum);
 
     /**
-     * Writes a value, or deletes the key if {@code value} is null.
+     * Writes a value, or deletes the key if {@code value} is null. A failure of the request is in
+     * the result.
      *
      * @param context the context of an earlier read whose values the write replaces, or ""
-     * @param w the number of replicas that must acknowledge the write, or 0 for the default
      */
-    Write write(String coordinator, String key, @Nullable String value, String context, int w);
-
-    Write writeStrictly(
-            String coordinator, String key, String value, @Nullable ConditionHeader condition);
-
-    /** Writes in the sloppy mode, even if the nodes have another default. */
-    Write writeSloppily(String coordinator, String key, String value);
+    ExplainedRequest write(
+            String coordinator,
+            String key,
+            @Nullable String value,
+            String context,
+            QuorumChoice quorum,
+            @Nullable ConditionHeader condition);
 
     /** Returns what each node stores for a key. Unlike a read, this repairs no replica. */
     List<KeyReplicasReport.Replica> inspect(String coordinator, String key);
@@ -190,15 +154,28 @@ interface ScenarioCluster {
         return ring().nodes().stream().map(NodeId::value).toList();
     }
 
+    default ExplainedRequest read(String coordinator, String key, QuorumChoice quorum) {
+        ExplainedRequest read = tryRead(coordinator, key, quorum);
+        if (!read.succeeded()) {
+            throw new ScenarioFailedException(ScenarioExchange.describe("read", key, read));
+        }
+        return read;
+    }
+
     /** Reads the value of a key with the default quorum; returns null if there is none. */
     default @Nullable String get(String coordinator, String key) {
-        List<String> values = read(coordinator, key).values();
+        List<String> values = read(coordinator, key, QuorumChoice.DEFAULT).values();
         return values.isEmpty() ? null : values.getFirst();
     }
 
     /** Writes a value, or deletes the key if {@code value} is null. */
-    default Write write(String coordinator, String key, @Nullable String value) {
-        return write(coordinator, key, value, "", 0);
+    default ExplainedRequest write(String coordinator, String key, @Nullable String value) {
+        return write(coordinator, key, value, QuorumChoice.DEFAULT);
+    }
+
+    default ExplainedRequest write(
+            String coordinator, String key, @Nullable String value, QuorumChoice quorum) {
+        return write(coordinator, key, value, "", quorum, null);
     }
 
     default NodeReport report(String node) {

@@ -1,5 +1,7 @@
 package dev.minidynamo.dashboard.scenario;
 
+import dev.minidynamo.api.RequestOutcome;
+import dev.minidynamo.dashboard.console.ExplainedRequest;
 import dev.minidynamo.store.model.Key;
 
 import java.util.List;
@@ -36,21 +38,40 @@ public record ScenarioExchange(
      */
     public record CompetingWrite(String value, String writer, String time, boolean lost) {}
 
-    static ScenarioExchange of(String key, String request, ScenarioCluster.Write write) {
-        if (write.acknowledged()) {
+    static ScenarioExchange of(String key, String request, ExplainedRequest sent) {
+        RequestOutcome outcome = sent.outcome();
+        if (outcome == RequestOutcome.WRITTEN) {
             return success(key, request, "stored");
         }
-        String outcome =
-                write.status() == 0 ? "no response" : write.status() + " " + write.outcome();
+        if (sent.succeeded()) {
+            List<String> values = sent.values();
+            return new ScenarioExchange(
+                    Key.utf8(key),
+                    request,
+                    true,
+                    values,
+                    values.isEmpty() ? "not found" : "",
+                    "",
+                    false,
+                    List.of());
+        }
+        String status =
+                sent.status() == 0
+                        ? "no response"
+                        : sent.status() + (outcome == null ? "" : " " + outcome.word());
         // The node's explanation of a 412 is left out: it is advice for programmers, with a long
         // version number.
-        return failure(key, request, outcome, write.status() == 412 ? "" : write.why());
+        return failure(key, request, status, sent.status() == 412 ? "" : sent.why());
     }
 
-    static ScenarioExchange of(String key, String request, ScenarioCluster.Read read) {
-        String outcome = read.values().isEmpty() ? "not found" : "";
-        return new ScenarioExchange(
-                Key.utf8(key), request, true, read.values(), outcome, "", false, List.of());
+    /** Returns a sentence about the response to a "read" or "write", for a failed check. */
+    static String describe(String operation, String key, ExplainedRequest sent) {
+        return "The %s of %s got %s.%s"
+                .formatted(
+                        operation,
+                        key,
+                        sent.status() == 0 ? "no response" : sent.status(),
+                        sent.succeeded() ? "" : " " + sent.why());
     }
 
     static ScenarioExchange success(String key, String request, String outcome) {

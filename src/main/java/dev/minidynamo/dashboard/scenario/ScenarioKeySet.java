@@ -1,7 +1,8 @@
 package dev.minidynamo.dashboard.scenario;
 
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.scenario.ScenarioCluster.Write;
+import dev.minidynamo.dashboard.console.ExplainedRequest;
+import dev.minidynamo.dashboard.console.QuorumChoice;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ring.PreferenceList;
@@ -214,7 +215,8 @@ final class ScenarioKeySet {
         write(
                 coordinator,
                 "write",
-                (key, number) -> cluster.writeSloppily(coordinator, key, word(number, word)));
+                (key, number) ->
+                        cluster.write(coordinator, key, word(number, word), QuorumChoice.SLOPPY));
         operations.show(
                 ScenarioExchange.success(
                                 first(), describePuts(coordinator, word) + " (sloppy)", "stored")
@@ -224,9 +226,12 @@ final class ScenarioKeySet {
     /** Tries a strict write of every key; fails unless each one is refused and stored nowhere. */
     void checkStrictPutsRefused(String coordinator, Word word, String why) {
         numbers.forEach((key, number) -> {
-            Write write = cluster.writeStrictly(coordinator, key, word(number, word), null);
+            ExplainedRequest write =
+                    cluster.write(coordinator, key, word(number, word), QuorumChoice.STRICT);
             operations.check(
-                    write.rejected(), write.describe(key) + " It should have been rejected.");
+                    write.rejected(),
+                    ScenarioExchange.describe("write", key, write)
+                            + " It should have been rejected.");
         });
         operations.show(
                 ScenarioExchange.failure(
@@ -253,9 +258,11 @@ final class ScenarioKeySet {
      * versions.
      */
     private void write(
-            String coordinator, String operation, BiFunction<String, Integer, Write> request) {
+            String coordinator,
+            String operation,
+            BiFunction<String, Integer, ExplainedRequest> request) {
         numbers.forEach((key, number) -> {
-            Write write = request.apply(key, number);
+            ExplainedRequest write = request.apply(key, number);
             operations.checkStored(key, write);
             versions.put(key, write.version());
         });

@@ -2,8 +2,8 @@ package dev.minidynamo.dashboard.scenario;
 
 import dev.minidynamo.api.ScenarioKeyNames;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.scenario.ScenarioCluster.Read;
-import dev.minidynamo.dashboard.scenario.ScenarioCluster.Write;
+import dev.minidynamo.dashboard.console.ExplainedRequest;
+import dev.minidynamo.dashboard.console.QuorumChoice;
 import dev.minidynamo.process.ControlException;
 import dev.minidynamo.process.NodeProcessControl.Action;
 import dev.minidynamo.process.NodeProcessView;
@@ -104,12 +104,13 @@ final class ScenarioOperations {
     }
 
     /** Shows a write with the default quorum beside the copies. */
-    void showPut(String coordinator, String key, String value, Write write) {
+    void showPut(String coordinator, String key, String value, ExplainedRequest write) {
         show(ScenarioExchange.of(key, describePut(coordinator, key, value), write));
     }
 
     /** Describes a write with an explicit W. The text names W if it is not the default. */
-    ScenarioExchange exchangeOf(String coordinator, String key, String value, int w, Write write) {
+    ScenarioExchange exchangeOf(
+            String coordinator, String key, String value, int w, ExplainedRequest write) {
         String quorum = w == cluster.config().w() ? "" : " with W=" + w;
         return ScenarioExchange.of(key, describePut(coordinator, key, value) + quorum, write);
     }
@@ -119,16 +120,16 @@ final class ScenarioOperations {
     }
 
     /** Reads a key, and shows the read beside the copies. */
-    Read readAndShow(String coordinator, String key) {
-        Read read = cluster.read(coordinator, key);
+    ExplainedRequest readAndShow(String coordinator, String key) {
+        ExplainedRequest read = cluster.read(coordinator, key, QuorumChoice.DEFAULT);
         show(
                 ScenarioExchange.of(
                         key, "Get " + withoutPrefix(key) + " through " + coordinator, read));
         return read;
     }
 
-    void checkStored(String key, Write write) {
-        check(write.acknowledged(), write.describe(key));
+    void checkStored(String key, ExplainedRequest write) {
+        check(write.succeeded(), ScenarioExchange.describe("write", key, write));
     }
 
     void evidence(String fact) {

@@ -1,7 +1,8 @@
 package dev.minidynamo.dashboard.scenario;
 
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.scenario.ScenarioCluster.Write;
+import dev.minidynamo.dashboard.console.ExplainedRequest;
+import dev.minidynamo.dashboard.console.QuorumChoice;
 import dev.minidynamo.dashboard.scenario.ScenarioDisplay.Focus;
 import dev.minidynamo.dashboard.scenario.ScenarioExchange.CompetingWrite;
 
@@ -91,9 +92,10 @@ final class ShoppingCartScenario implements Scenario.Script {
 
     private void add(String coordinator, String item) {
         for (String key : List.of(ordinary, cart)) {
-            Write write = cluster.write(coordinator, key, item, "", 1);
+            ExplainedRequest write =
+                    cluster.write(coordinator, key, item, new QuorumChoice(null, 1, null));
             ScenarioExchange put = operations.exchangeOf(coordinator, key, item, 1, write);
-            boolean timeDecides = key.equals(ordinary) && write.acknowledged();
+            boolean timeDecides = key.equals(ordinary) && write.succeeded();
             String time = timeDecides ? DisplayFormat.exactClock(write.writtenAtMillis()) : "";
             operations.show(timeDecides ? put.explained("written at " + time) : put);
             operations.checkStored(key, write);
@@ -111,8 +113,10 @@ final class ShoppingCartScenario implements Scenario.Script {
     }
 
     private void merge() throws InterruptedException {
-        ScenarioCluster.Read both = operations.readAndShow(alone, cart);
-        Write merged = cluster.write(alone, cart, "bread, milk", both.context(), 0);
+        ExplainedRequest both = operations.readAndShow(alone, cart);
+        ExplainedRequest merged =
+                cluster.write(
+                        alone, cart, "bread, milk", both.context(), QuorumChoice.DEFAULT, null);
         operations.showPut(alone, cart, "bread, milk", merged);
         operations.checkStored(cart, merged);
         await(cart, List.of("bread, milk"));
@@ -127,7 +131,7 @@ final class ShoppingCartScenario implements Scenario.Script {
     }
 
     private void showKey(String key, String explanation) {
-        ScenarioCluster.Read read = cluster.read(alone, key);
+        ExplainedRequest read = cluster.read(alone, key, QuorumChoice.DEFAULT);
         List<CompetingWrite> writes =
                 items.getOrDefault(key, List.of()).stream()
                         .map(item ->
@@ -144,7 +148,8 @@ final class ShoppingCartScenario implements Scenario.Script {
     }
 
     private void await(String key, List<String> values) throws InterruptedException {
-        Predicate<String> answers = node -> cluster.read(node, key).values().equals(values);
+        Predicate<String> answers =
+                node -> cluster.read(node, key, QuorumChoice.DEFAULT).values().equals(values);
         cluster.await(
                 "every node to answer " + values + " for " + key,
                 () -> cluster.nodes().stream().allMatch(answers));

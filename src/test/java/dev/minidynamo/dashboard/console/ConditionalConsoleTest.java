@@ -3,7 +3,8 @@ package dev.minidynamo.dashboard.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.api.ExplainResponse;
+import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 import dev.minidynamo.store.model.ClusterConfig;
@@ -40,7 +41,12 @@ class ConditionalConsoleTest {
     private static ConsoleResult result(ConsoleForm form, String fields) {
         String json =
                 "{\"primaries\": [\"n1\", \"n2\", \"n3\"], \"fallbacks\": [], " + fields + "}";
-        return ConsoleResult.of(form, new NodeClient.Response(200, json), "", CLUSTER);
+        return ConsoleResult.of(
+                form,
+                new ExplainedRequest(
+                        "n1", 200, JsonMapping.MAPPER.readValue(json, ExplainResponse.class), 0),
+                "",
+                CLUSTER);
     }
 
     @Test

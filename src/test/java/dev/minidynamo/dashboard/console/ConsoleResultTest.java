@@ -2,8 +2,9 @@ package dev.minidynamo.dashboard.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.api.ExplainResponse;
+import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.api.NodeCondition;
-import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.cluster.SampleReports;
@@ -16,8 +17,6 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ring.Ring;
 
 import org.junit.jupiter.api.Test;
-
-import tools.jackson.databind.json.JsonMapper;
 
 import java.util.HashMap;
 import java.util.List;
@@ -48,7 +47,11 @@ class ConsoleResultTest {
                         new NodeSnapshot.LastReport(SampleReports.with(Map.of()), 0, true));
         return ConsoleResult.of(
                 ConsoleForms.of(Map.of("operation", operation, "key", "k"), CONFIG),
-                new NodeClient.Response(200, JsonMapper.shared().writeValueAsString(response)),
+                new ExplainedRequest(
+                        "n1",
+                        200,
+                        JsonMapping.MAPPER.convertValue(response, ExplainResponse.class),
+                        0),
                 "",
                 new ClusterSnapshot(0, new Ring(CONFIG), List.of(n2), List.of()));
     }
@@ -60,7 +63,11 @@ class ConsoleResultTest {
                 answers("found", replica("n1", "newest", 300), replica("n2", "newest", 400));
         return ConsoleResult.of(
                 ConsoleForms.of(Map.of("key", "k", "node", node), all.config()),
-                new NodeClient.Response(200, JsonMapper.shared().writeValueAsString(response)),
+                new ExplainedRequest(
+                        "n1",
+                        200,
+                        JsonMapping.MAPPER.convertValue(response, ExplainResponse.class),
+                        0),
                 "",
                 SampleSnapshots.cut(all, "n1-n3", "n1-n4", "n2-n3", "n2-n4"));
     }

@@ -1,10 +1,15 @@
 package dev.minidynamo.dashboard.scenario;
 
+import dev.minidynamo.api.ExplainResponse;
+import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.api.KeyReplicasReport;
 import dev.minidynamo.api.NodeReport;
+import dev.minidynamo.api.RequestOutcome;
 import dev.minidynamo.client.ConditionHeader;
 import dev.minidynamo.dashboard.cluster.NodeStart;
 import dev.minidynamo.dashboard.cluster.SampleReports;
+import dev.minidynamo.dashboard.console.ExplainedRequest;
+import dev.minidynamo.dashboard.console.QuorumChoice;
 import dev.minidynamo.process.NodeProcessControl;
 import dev.minidynamo.process.NodeProcessControl.Action;
 import dev.minidynamo.process.NodeProcessView;
@@ -19,11 +24,13 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -32,6 +39,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A model of a cluster, in which every operation except a write takes no time. */
 final class ModelCluster implements ScenarioCluster {
@@ -165,25 +173,50 @@ final class ModelCluster implements ScenarioCluster {
         return antiEntropy && delivery;
     }
 
-    @Override
-    public synchronized Read readStrictly(String through, String key) {
-        return new Read(
-                read(through, key).values(), "", "v" + stores.get(through).get(key).version());
+    private static ExplainedRequest response(
+            String node, int status, long micros, Map<String, ?> fields) {
+        return new ExplainedRequest(
+                node,
+                status,
+                JsonMapping.MAPPER.convertValue(fields, ExplainResponse.class),
+                micros);
     }
 
-    @Override
-    public synchronized Write writeStrictly(
-            String through, String key, String value, @Nullable ConditionHeader condition) {
+    private static ExplainedRequest rejected(String node, String why) {
+        return response(node, 503, 1000, Map.of("outcome", "rejected", "why", why));
+    }
+
+    private static ExplainedRequest found(
+            String node, Collection<String> values, String context, String version) {
+        List<?> siblings =
+                values.stream().map(value -> Map.of("value", value, "version", version)).toList();
+        return response(
+                node,
+                values.isEmpty() ? 404 : 200,
+                1000,
+                Map.of(
+                        "outcome",
+                        values.isEmpty() ? RequestOutcome.NOT_FOUND : RequestOutcome.FOUND,
+                        "siblings",
+                        siblings,
+                        "context",
+                        context,
+                        "version",
+                        version));
+    }
+
+    private synchronized ExplainedRequest writeStrictly(
+            String through, String key, String value, int w, @Nullable ConditionHeader condition) {
         if (condition != null && bug == Bug.REFUSES_CONDITIONS) {
-            return new Write(503, "", 0, "rejected", "", 1000, through + " says: n3 is too old.");
+            return rejected(through, "n3 is too old");
         }
         Cell held = stores.get(through).get(key);
         String expected = held == null ? "*" : "\"v" + held.version() + "\"";
         return condition == null
                         || condition.value().equals(expected)
                         || bug == Bug.IGNORES_CONDITIONS
-                ? store(through, key, value, bug == Bug.STRICT_USES_FALLBACKS)
-                : new Write(412, "", 0, "condition failed", "", 1000, "");
+                ? store(through, key, value, w, bug == Bug.STRICT_USES_FALLBACKS)
+                : response(through, 412, 1000, Map.of("outcome", RequestOutcome.CONDITION_FAILED));
     }
 
     @Override
@@ -393,16 +426,27 @@ final class ModelCluster implements ScenarioCluster {
     }
 
     @Override
-    public synchronized Read read(String through, String key) {
-        Set<String> several = carts.get(key);
-        String one = newest(key);
-        return several == null
-                ? new Read(one == null ? List.of() : List.of(one), "", "")
-                : new Read(List.copyOf(several), "seen", "");
+    public synchronized ExplainedRequest tryRead(String through, String key, QuorumChoice quorum) {
+        if (carts.containsKey(key)) {
+            return found(through, carts.get(key), "seen", "");
+        }
+        List<String> values = Stream.ofNullable(newest(key)).toList();
+        Cell held = stores.get(through).get(key);
+        return found(through, values, "", held == null ? "" : "v" + held.version());
     }
 
     @Override
-    public Write write(String through, String key, @Nullable String value, String context, int w) {
+    public ExplainedRequest write(
+            String through,
+            String key,
+            @Nullable String value,
+            String context,
+            QuorumChoice quorum,
+            @Nullable ConditionHeader condition) {
+        int w = Objects.requireNonNullElse(quorum.w(), config().w());
+        if ("strict".equals(quorum.mode())) {
+            return writeStrictly(through, key, value, w, condition);
+        }
         LockSupport.parkNanos(WRITE_NANOS);
         if (key.startsWith("cart/") && value != null) {
             synchronized (this) {
@@ -413,33 +457,21 @@ final class ModelCluster implements ScenarioCluster {
                 cart.add(value);
             }
         }
-        return writeSloppily(through, key, value);
+        return store(through, key, value, w, bug != Bug.NO_FALLBACKS);
     }
 
-    @Override
-    public Write writeSloppily(String through, String key, @Nullable String value) {
-        return store(through, key, value, bug != Bug.NO_FALLBACKS);
-    }
-
-    private synchronized Write store(
-            String through, String key, @Nullable String value, boolean usesFallbacks) {
+    private synchronized ExplainedRequest store(
+            String through, String key, @Nullable String value, int w, boolean usesFallbacks) {
         hasWrittenTooEarly |= dead.size() > 1 && reportsBeforeAllDeathsAreNoticed > 0;
         PreferenceList list = ring.preferenceList(Key.utf8(key));
         List<String> fallbacks =
                 new ArrayList<>(reachable(usesFallbacks ? list.fallbacks() : List.of()));
         int up = reachable(list.owners()).size() + fallbacks.size();
         if (!reachable(through)) {
-            return new Write(0, "", 0, "", "", 1000, through + " did not answer.");
+            return new ExplainedRequest(through, 0, null, 0);
         }
-        if (up < config().w() && bug != Bug.WRITES_WITHOUT_QUORUM) {
-            return new Write(
-                    503,
-                    "",
-                    0,
-                    "rejected",
-                    up + " of " + config().w(),
-                    1000,
-                    through + " says: too few nodes.");
+        if (up < w && bug != Bug.WRITES_WITHOUT_QUORUM) {
+            return rejected(through, "too few nodes");
         }
         Cell cell = new Cell(value == null ? "" : value, ++version, value == null);
         for (NodeId owner : list.owners()) {
@@ -452,8 +484,11 @@ final class ModelCluster implements ScenarioCluster {
             }
         }
         long micros = bug == Bug.WAITS_FOR_PAUSED && !paused.isEmpty() ? 500_000 : 1000;
-        return new Write(
-                200, "v" + version, version, "written", up + " of " + config().w(), micros, "");
+        return response(
+                through,
+                200,
+                micros,
+                Map.of("outcome", "written", "version", "v" + version, "writtenAtMillis", version));
     }
 
     private @Nullable String newest(String key) {

@@ -24,6 +24,7 @@ import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.EventTimeline;
 import dev.minidynamo.dashboard.cluster.SampleReports;
+import dev.minidynamo.dashboard.console.QuorumChoice;
 import dev.minidynamo.dashboard.control.ControlService;
 import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.dashboard.live.TrafficGenerator;
@@ -166,7 +167,7 @@ class RunningClusterTest {
     /** The nodes may run with {@code --mode=strict}. */
     @Test
     void aSloppyWriteAsksForItsMode() {
-        cluster.writeSloppily("n1", "tea", "green");
+        cluster.write("n1", "tea", "green", QuorumChoice.SLOPPY);
 
         assertThat(nodes.getFirst().getAllServeEvents())
                 .map(event -> event.getRequest().getUrl())

@@ -8,16 +8,17 @@ import static java.net.HttpURLConnection.HTTP_UNAVAILABLE;
 import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.ExplainResponse;
 import dev.minidynamo.api.KeyLine;
+import dev.minidynamo.api.RequestOutcome;
 import dev.minidynamo.api.SiblingValue;
 import dev.minidynamo.client.ClientException;
-import dev.minidynamo.client.ConditionHeader;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.client.Server;
 import dev.minidynamo.client.ServerAnswer;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.console.ExplainedRequest;
 import dev.minidynamo.dashboard.console.ResponseExplainer;
 import dev.minidynamo.dashboard.console.SeenVersion;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison;
@@ -113,37 +114,40 @@ public class KeyEditorService {
     }
 
     private ChangeOutcome change(StoredKey read, ValueForm form, KeyLine write, Done done) {
-        SeenVersion seen = form.isConditional() ? new SeenVersion(form.seen()) : null;
-        ServerAnswer answer =
-                seen == null
-                        ? send(read, write.replacing(read.context()), KeyQuery.NONE, null)
-                        : send(read, write, STRICT.explained(), seen.header());
-        if (answer.ok()) {
-            return done;
-        }
-        ExplainResponse response = seen == null ? null : answer.as(ExplainResponse.class);
-        if (seen == null || response == null) {
-            throw keys.failure(answer);
-        }
-        String why = ResponseExplainer.failedConditionalWrite(seen, response).headline();
-        return answer.conditionFailed()
-                ? new Outdated(why)
-                : new Refusal(Refusal.Kind.FAILED, why, form);
-    }
-
-    private ServerAnswer send(
-            StoredKey read, KeyLine write, KeyQuery query, @Nullable ConditionHeader condition) {
         String id = read.node();
-        NodeSnapshot node =
+        Server node =
                 poller.snapshot()
                         .node(id)
-                        .orElseThrow(() -> new KeysException(id + " has left the cluster."));
+                        .orElseThrow(() -> new KeysException(id + " has left the cluster."))
+                        .server();
         try {
-            return KeyClient.ofNode(http, node.server(), KeysService.REQUEST_TIMEOUT)
-                    .send(write, query, condition);
+            if (form.isConditional()) {
+                SeenVersion seen = new SeenVersion(form.seen());
+                ExplainedRequest sent =
+                        ExplainedRequest.send(http, node, write, STRICT, seen.header());
+                return sent.succeeded() ? done : failure(sent, seen, form);
+            }
+            ServerAnswer answer =
+                    KeyClient.ofNode(http, node, KeysService.REQUEST_TIMEOUT)
+                            .send(write.replacing(read.context()), KeyQuery.NONE);
+            if (!answer.ok()) {
+                throw keys.failure(answer);
+            }
+            return done;
         } catch (ClientException noAnswer) {
             throw new KeysException(id + " did not answer. The change may still take effect.");
         }
+    }
+
+    private static ChangeOutcome failure(ExplainedRequest sent, SeenVersion seen, ValueForm form) {
+        ExplainResponse response = sent.response();
+        if (response == null) {
+            throw new KeysException(sent.why() + " The change may still take effect.");
+        }
+        String why = ResponseExplainer.failedConditionalWrite(seen, response).headline();
+        return response.outcome() == RequestOutcome.CONDITION_FAILED
+                ? new Outdated(why)
+                : new Refusal(Refusal.Kind.FAILED, why, form);
     }
 
     /**
