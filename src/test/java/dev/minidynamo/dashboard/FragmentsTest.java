@@ -42,10 +42,10 @@ class FragmentsTest extends AbstractDashboardTest {
      */
     @ParameterizedTest
     @CsvSource({
-        "/?key=lunch, page=live&key=lunch&node=n1, 27",
-        "/?scenario=&keeper=n1&target=n2, page=live&scenario=&keeper=n1&target=n2&node=n1, 27",
-        "/big-screen?key=lunch, page=big-screen&key=lunch&node=n1, 10",
-        "/big-screen?key=lunch&show=ring, page=big-screen&key=lunch&node=n1&show=ring, 15",
+        "/?key=lunch, page=live&key=lunch&node=n1, 28",
+        "/?scenario=&keeper=n1&target=n2, page=live&scenario=&keeper=n1&target=n2&node=n1, 28",
+        "/big-screen?key=lunch, page=big-screen&key=lunch&node=n1, 11",
+        "/big-screen?key=lunch&show=ring, page=big-screen&key=lunch&node=n1&show=ring, 16",
         "/keys?import, page=keys, 1",
         "/keys?prefix=&key=lunch, prefix=&key=lunch&page=keys&list=true, 5"
     })

@@ -1,6 +1,8 @@
 package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.api.EncodedKey;
+import dev.minidynamo.api.JsonMapping;
+import dev.minidynamo.api.QuorumTable;
 import dev.minidynamo.client.Polling;
 
 import picocli.CommandLine.Command;
@@ -35,7 +37,7 @@ public final class ScenarioCommand extends AbstractClientCommand {
         public Iterator<String> iterator() {
             String all =
                     "read-repair shopping-cart last-seat quorum-loss cold-keys gray-failure"
-                            + " tombstone durability grow-and-shrink handoff";
+                            + " tombstone durability grow-and-shrink quorums handoff";
             return List.of(all.split(" ")).iterator();
         }
     }
@@ -78,6 +80,14 @@ public final class ScenarioCommand extends AbstractClientCommand {
         }
         String state = report.path("state").asString("");
         json(report);
+        if (report.has("table")) {
+            printLine("");
+            JsonMapping.MAPPER
+                    .treeToValue(report.get("table"), QuorumTable.class)
+                    .markdown()
+                    .forEach(this::printEscaped);
+            printLine("");
+        }
         printEscaped(state + ": " + report.path("verdict").asString(""));
         return state.equals("passed") ? OK : FAILED;
     }

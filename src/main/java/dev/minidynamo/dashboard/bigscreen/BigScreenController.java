@@ -19,6 +19,7 @@ import dev.minidynamo.dashboard.live.FragmentRenderer;
 import dev.minidynamo.dashboard.live.HealthView;
 import dev.minidynamo.dashboard.live.KeyCopiesTable;
 import dev.minidynamo.dashboard.live.Moment;
+import dev.minidynamo.dashboard.live.QuorumTableFragment;
 import dev.minidynamo.dashboard.live.RingFragments;
 import dev.minidynamo.dashboard.live.TrafficView;
 import dev.minidynamo.dashboard.scenario.ScenarioExchange;
@@ -210,6 +211,7 @@ public class BigScreenController {
                         "parts/scenario-screen",
                         "scenario-answers",
                         new Exchanges(story == null ? List.of() : story.exchanges())));
+        all.add(QuorumTableFragment.of(story == null ? null : story.table()));
         all.add(RingFragments.quorum(moment.snapshot().config()));
         if (layout.showsRing()) {
             KeyCopiesTable table =

@@ -99,6 +99,16 @@ final class ScenarioCatalog {
                             "join",
                             GrowAndShrinkScenario::new),
                     new Scenario(
+                            "quorums",
+                            "Compare quorums",
+                            "Requests with several choices of R and W meet a healthy cluster, a"
+                                + " dead node and a split. A table shows how many fail, how many"
+                                + " reads are old, and how long they take.",
+                            List.of("P3", "P5"),
+                            70,
+                            "quorums",
+                            CompareQuorumsScenario::new),
+                    new Scenario(
                             "handoff",
                             "Sloppy quorum and hinted handoff",
                             "Too few owners of a key are up, so a strict write is refused. A sloppy"

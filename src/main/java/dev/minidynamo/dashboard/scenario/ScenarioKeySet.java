@@ -183,15 +183,28 @@ final class ScenarioKeySet {
 
     /** Returns a key with this prefix whose replicas include the first two nodes. */
     static String ofTwoNodes(ScenarioOperations operations, String prefix, String name) {
-        ScenarioCluster cluster = operations.cluster();
-        List<NodeId> two = cluster.ring().nodes().stream().limit(2).toList();
-        return IntStream.range(0, MAX_CANDIDATES)
-                .mapToObj(i -> prefix + operations.key(numbered(name, i)))
-                .filter(key -> preferenceList(cluster, key).owners().containsAll(two))
-                .findFirst()
+        List<NodeId> two = operations.cluster().ring().nodes().stream().limit(2).toList();
+        return keyOf(operations, two, prefix, name)
                 .orElseThrow(() ->
                         new ScenarioFailedException(
                                 "This scenario needs keys with at least two replicas."));
+    }
+
+    /** Returns a key that a node owns. */
+    static String ofNode(ScenarioOperations operations, String owner, String name) {
+        return keyOf(operations, List.of(new NodeId(owner)), "", name)
+                .orElseThrow(() ->
+                        new ScenarioFailedException(
+                                owner + " is a replica of too few keys for this scenario."));
+    }
+
+    private static Optional<String> keyOf(
+            ScenarioOperations operations, List<NodeId> owners, String prefix, String name) {
+        return IntStream.range(0, MAX_CANDIDATES)
+                .mapToObj(i -> prefix + operations.key(numbered(name, i)))
+                .filter(key ->
+                        preferenceList(operations.cluster(), key).owners().containsAll(owners))
+                .findFirst();
     }
 
     private static PreferenceList preferenceList(ScenarioCluster cluster, String key) {

@@ -1,5 +1,6 @@
 package dev.minidynamo.dashboard.scenario;
 
+import dev.minidynamo.api.QuorumTable;
 import dev.minidynamo.api.ScenarioKeyNames;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.console.ExplainedRequest;
@@ -38,6 +39,8 @@ final class ScenarioOperations {
         void show(List<String> keys);
 
         void show(ScenarioExchange exchange);
+
+        void show(QuorumTable table);
 
         void changeDisplay(UnaryOperator<ScenarioDisplay> change);
     }
@@ -84,6 +87,10 @@ final class ScenarioOperations {
 
     void show(ScenarioExchange exchange) {
         log.show(exchange);
+    }
+
+    void show(QuorumTable table) {
+        log.show(table);
     }
 
     void focusOn(ScenarioDisplay.Focus focus) {

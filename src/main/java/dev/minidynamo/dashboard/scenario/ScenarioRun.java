@@ -1,8 +1,10 @@
 package dev.minidynamo.dashboard.scenario;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
+import dev.minidynamo.api.QuorumTable;
 import dev.minidynamo.store.model.Key;
 
 import org.jspecify.annotations.Nullable;
@@ -16,6 +18,7 @@ import java.util.stream.Stream;
  * creates it, and {@link ScenarioStory} turns it into what the pages show.
  *
  * @param steps the steps that have begun
+ * @param table null unless the scenario compares quorums
  * @param notBegun the titles of the script's other steps
  * @param ending the verdict as far as it is known; empty until the script has ended
  * @param keys the keys that the table shows beside the run
@@ -29,6 +32,7 @@ public record ScenarioRun(
         long startedMillis,
         long tookMillis,
         List<Step> steps,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable QuorumTable table,
         @JsonIgnore Phase phase,
         @JsonIgnore List<String> notBegun,
         @JsonIgnore String ending,

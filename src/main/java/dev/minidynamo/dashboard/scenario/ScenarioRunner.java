@@ -1,5 +1,6 @@
 package dev.minidynamo.dashboard.scenario;
 
+import dev.minidynamo.api.QuorumTable;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.scenario.ScenarioRun.Phase;
 import dev.minidynamo.dashboard.scenario.ScenarioRun.Role;
@@ -78,6 +79,7 @@ final class ScenarioRunner implements ScenarioOperations.Log {
     private final List<ScenarioExchange> exchanges = new ArrayList<>();
     private List<Key> shownKeys = List.of();
     private ScenarioDisplay display = ScenarioDisplay.USUAL;
+    private @Nullable QuorumTable table;
     private Phase phase = Phase.STEPPING;
     private String ending = "";
     private long tookMillis;
@@ -114,6 +116,7 @@ final class ScenarioRunner implements ScenarioOperations.Log {
                 startedMillis,
                 tookMillis,
                 List.copyOf(steps),
+                table,
                 phase,
                 List.copyOf(notBegun),
                 ending,
@@ -241,6 +244,12 @@ final class ScenarioRunner implements ScenarioOperations.Log {
                 exchanges.removeFirst();
             }
         }
+    }
+
+    /** Like {@link #progress}, this does not notify the pages. */
+    @Override
+    public synchronized void show(QuorumTable measured) {
+        table = measured;
     }
 
     @Override

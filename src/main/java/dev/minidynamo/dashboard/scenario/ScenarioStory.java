@@ -1,5 +1,6 @@
 package dev.minidynamo.dashboard.scenario;
 
+import dev.minidynamo.api.QuorumTable;
 import dev.minidynamo.dashboard.scenario.ScenarioRun.Phase;
 import dev.minidynamo.dashboard.scenario.ScenarioRun.Role;
 import dev.minidynamo.dashboard.scenario.ScenarioRun.State;
@@ -32,7 +33,8 @@ public record ScenarioStory(
         long scriptEndMillis,
         List<Key> keys,
         List<ScenarioExchange> exchanges,
-        ScenarioDisplay display) {
+        ScenarioDisplay display,
+        @Nullable QuorumTable table) {
 
     /**
      * One step.
@@ -113,7 +115,8 @@ public record ScenarioStory(
                         .orElse(0),
                 run.keys(),
                 run.exchanges(),
-                run.display());
+                run.display(),
+                run.table());
     }
 
     /** Keeps a line from breaking between a number and its unit. */

@@ -142,7 +142,8 @@ class BigScreenTest {
         List<Key> keys = List.of(Key.utf8("lunch"), Key.utf8("tea"));
         return BigScreen.of(
                 cluster,
-                new ScenarioStory("running", true, List.of(), "", 0, 0, keys, List.of(), display));
+                new ScenarioStory(
+                        "running", true, List.of(), "", 0, 0, keys, List.of(), display, null));
     }
 
     @Test

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -62,7 +63,8 @@ final class ModelCluster implements ScenarioCluster {
         IGNORES_SNAPSHOT,
         NO_FALLBACKS,
         STRICT_USES_FALLBACKS,
-        LOSES_HINTS_ON_DELIVERY
+        LOSES_HINTS_ON_DELIVERY,
+        STRICT_READS_OWN_COPY
     }
 
     private record Cell(String value, long version, boolean deleted) {}
@@ -430,6 +432,9 @@ final class ModelCluster implements ScenarioCluster {
         if (carts.containsKey(key)) {
             return found(through, carts.get(key), "seen", "");
         }
+        if (quorum.r() != null) {
+            return readWithQuorum(through, key, quorum);
+        }
         List<String> values = Stream.ofNullable(newest(key)).toList();
         Cell held = stores.get(through).get(key);
         return found(through, values, "", held == null ? "" : "v" + held.version());
@@ -465,8 +470,8 @@ final class ModelCluster implements ScenarioCluster {
         hasWrittenTooEarly |= dead.size() > 1 && reportsBeforeAllDeathsAreNoticed > 0;
         PreferenceList list = ring.preferenceList(Key.utf8(key));
         List<String> fallbacks =
-                new ArrayList<>(reachable(usesFallbacks ? list.fallbacks() : List.of()));
-        int up = reachable(list.owners()).size() + fallbacks.size();
+                new ArrayList<>(onSideOf(through, usesFallbacks ? list.fallbacks() : List.of()));
+        int up = onSideOf(through, list.owners()).size() + fallbacks.size();
         if (!reachable(through)) {
             return new ExplainedRequest(through, 0, null, 0);
         }
@@ -489,6 +494,30 @@ final class ModelCluster implements ScenarioCluster {
                 200,
                 micros,
                 Map.of("outcome", "written", "version", "v" + version, "writtenAtMillis", version));
+    }
+
+    /** Returns the newest value of the owners on the coordinator's side, if they are enough. */
+    private ExplainedRequest readWithQuorum(String through, String key, QuorumChoice quorum) {
+        boolean ownCopy = bug == Bug.STRICT_READS_OWN_COPY && "strict".equals(quorum.mode());
+        List<String> owners =
+                ownCopy
+                        ? List.of(through)
+                        : onSideOf(through, ring.preferenceList(Key.utf8(key)).owners());
+        if (owners.size() < quorum.r() && !ownCopy) {
+            return response(through, 503, 1000, Map.of("outcome", "unavailable"));
+        }
+        Optional<Cell> newest =
+                owners.stream()
+                        .map(node -> stores.get(node).get(key))
+                        .filter(Objects::nonNull)
+                        .max(Comparator.comparingLong(Cell::version));
+        return found(through, newest.map(Cell::value).stream().toList(), "", "");
+    }
+
+    private List<String> onSideOf(String node, List<NodeId> nodes) {
+        return reachable(nodes).stream()
+                .filter(other -> cut.contains(other) == cut.contains(node))
+                .toList();
     }
 
     private @Nullable String newest(String key) {
@@ -536,7 +565,8 @@ final class ModelCluster implements ScenarioCluster {
         boolean late = dead.size() > 1 && reportsBeforeAllDeathsAreNoticed-- > 0;
         for (String node : nodes()) {
             boolean unnoticed = late && !node.equals(Collections.min(dead));
-            boolean seen = bug != Bug.NEVER_SUSPECTS && !reachable(node) && !unnoticed;
+            boolean seen =
+                    bug != Bug.NEVER_SUSPECTS && (!reachable(node) || !cut.isEmpty()) && !unnoticed;
             peers.add(
                     Map.of(
                             "id",

@@ -16,6 +16,7 @@ import com.microsoft.playwright.assertions.LocatorAssertions.IsEnabledOptions;
 import com.microsoft.playwright.options.BoundingBox;
 
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.system.support.Chromium;
 import dev.minidynamo.system.support.HostedProgram;
 import dev.minidynamo.system.support.OwnCluster;
 import dev.minidynamo.system.support.ReplayReader;
@@ -64,6 +65,44 @@ class DashboardScenariosIT extends DashboardFixture {
     @ValueSource(strings = {"tombstone", "quorum-loss", "gray-failure"})
     void aScenarioPassesFromTheCommandLine(String name) throws IOException {
         runByCommand(name);
+    }
+
+    @Test
+    void theComparisonOfQuorumsHasItsTableInATerminalAndOnBothPages() throws IOException {
+        Path output = cluster.folder().resolve("quorums.md");
+        RunningProgram command =
+                HostedProgram.start(
+                        List.of("scenario", "quorums", "--url=" + cluster.dashboardUrl()), output);
+        cluster.await("the scenario has ended", Duration.ofMinutes(4), () -> !command.isAlive());
+
+        String text = Files.readString(output).replaceAll(" +", " ");
+        assertThat(command.exitStatus()).as(text).isZero();
+        assertThat(text)
+                .containsPattern("n3 is dead . R=1, W=3 . \\d+ of \\d+ . (\\d+) of \\1 ")
+                .containsPattern("n3 is cut off . R=1, W=1 (. \\d+ of \\d+ ){2}. [1-9]")
+                .contains("- With strict R=2, W=2, ");
+        for (String path : List.of("/?scenario=quorums", "/big-screen?scenario=quorums")) {
+            Page page =
+                    chromium.open(
+                            cluster.dashboardUrl() + path,
+                            new Browser.NewContextOptions().setViewportSize(1024, 768));
+            seen(page.locator("#quorum-table [scope=row]")).hasCount(15);
+            assertThat(page.locator("#quorum-table li").allTextContents())
+                    .hasSize(5)
+                    .allMatch(finding -> text.contains(finding.replace('\u00a0', ' ')));
+            assertThat(
+                            page.evaluate(
+                                    "document.querySelector('#quorum-table"
+                                        + " table').getBoundingClientRect().bottom <= innerHeight"))
+                    .isEqualTo(true);
+            assertThat(Chromium.violations(page)).isEmpty();
+            page.setViewportSize(360, 640);
+            assertThat(
+                            page.evaluate(
+                                    "document.querySelector('#quorum-table"
+                                        + " table').getBoundingClientRect().right <= innerWidth"))
+                    .isEqualTo(true);
+        }
     }
 
     @Test
@@ -169,7 +208,7 @@ class DashboardScenariosIT extends DashboardFixture {
     @Test
     void aScenarioPassesFromThePageAndItsReportCanBeSaved() throws IOException {
         Page page = openOnALaptop("/?scenario=");
-        seen(page.locator(".scenario-list li")).hasCount(10);
+        seen(page.locator(".scenario-list li")).hasCount(11);
         assertFits(page);
         Locator report = page.locator(".report");
         Locator steps = page.locator("#story-steps > li");

@@ -21,6 +21,7 @@ import dev.minidynamo.dashboard.live.LinkView;
 import dev.minidynamo.dashboard.live.Moment;
 import dev.minidynamo.dashboard.live.NodeFigures;
 import dev.minidynamo.dashboard.live.NodeHead;
+import dev.minidynamo.dashboard.live.QuorumTableFragment;
 import dev.minidynamo.dashboard.live.RingFragments;
 import dev.minidynamo.dashboard.live.RingGeometry;
 import dev.minidynamo.dashboard.live.TrafficView;
@@ -208,6 +209,7 @@ class LiveFragments {
                                         story == null && !readOnly && !moment.traffic().on())),
                         ScenarioPart.of(panel),
                         ScenarioPart.exchanges(story),
+                        QuorumTableFragment.of(story == null ? null : story.table()),
                         ScenarioPart.leftover(scenarios.leftoverNode()),
                         new Fragment(
                                 "parts/live",
