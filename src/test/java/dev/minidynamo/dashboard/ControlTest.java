@@ -378,6 +378,19 @@ class ControlTest extends AbstractDashboardTest {
                 .andExpect(redirectedUrl("../../#nodes"));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "w, 4, w is 4; it must be 1 to 3.",
+        "r, 0, r is 0; it must be 1 to 3.",
+        "mode, fast, mode is \"fast\"; it must be sloppy or strict."
+    })
+    void theTrafficRefusesAQuorumThatTheClusterCannotHave(String name, String value, String why)
+            throws Exception {
+        mvc.perform(post("/control/traffic").param(name, value).with(OWN))
+                .andExpect(status().isBadRequest())
+                .andExpect(jsonPath("$.detail").value(why));
+    }
+
     @Test
     void anUnknownScenarioIsNotFound() throws Exception {
         mvc.perform(post("/control/scenarios/nonsense").with(OWN))

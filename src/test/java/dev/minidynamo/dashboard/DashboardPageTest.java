@@ -51,7 +51,9 @@ class DashboardPageTest extends AbstractDashboardTest {
         assertThat(page).containsPattern("data-figure=\"n1.keys\"[^>]*>\\d");
         assertThat(body(get("/?scenario=")))
                 .contains("id=\"scenario-handoff\"", "id=\"scenario-gray-failure\"");
-        assertThat(Pattern.compile("value=\"2\"[^>]* selected").matcher(page).results()).hasSize(2);
+        assertThat(Jsoup.parse(page).select("#console option[value=2][selected]")).hasSize(2);
+        assertThat(Jsoup.parse(page).select("#traffic-card [selected]").eachText())
+                .containsExactly("R=2", "W=2");
     }
 
     @Test

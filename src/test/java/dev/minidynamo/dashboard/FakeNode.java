@@ -53,6 +53,9 @@ public final class FakeNode implements AutoCloseable {
     /** The parameter ttl of each write that had one. */
     public final Queue<String> ttls = new ConcurrentLinkedQueue<>();
 
+    /** The method, R, W and mode of each request for a key. */
+    public final Queue<String> quorums = new ConcurrentLinkedQueue<>();
+
     /** Whether it refuses requests for keys. */
     public volatile boolean refuses;
 
@@ -284,6 +287,13 @@ public final class FakeNode implements AutoCloseable {
             return;
         }
         asked.add(e.getRequestMethod() + " " + key);
+        quorums.add(
+                String.join(
+                        " ",
+                        e.getRequestMethod(),
+                        query.get("r"),
+                        query.get("w"),
+                        query.get("mode")));
         e.getResponseHeaders().set("Dynamo-Replicas", id + "=ack");
         if (refuses) {
             json(e, 503, Map.of("status", 503, "detail", "too few replicas"));

@@ -21,6 +21,7 @@ import dev.minidynamo.dashboard.live.KeyCopiesTable;
 import dev.minidynamo.dashboard.live.Moment;
 import dev.minidynamo.dashboard.live.QuorumTableFragment;
 import dev.minidynamo.dashboard.live.RingFragments;
+import dev.minidynamo.dashboard.live.TrafficChoice;
 import dev.minidynamo.dashboard.live.TrafficView;
 import dev.minidynamo.dashboard.scenario.ScenarioExchange;
 import dev.minidynamo.dashboard.scenario.ScenarioPanel;
@@ -120,7 +121,12 @@ public class BigScreenController {
 
     record Choices(ConsoleChoices choices) {}
 
-    record Actions(HealthView health, TrafficView traffic, String from, boolean readOnly) {}
+    record Actions(
+            HealthView health,
+            TrafficView traffic,
+            TrafficChoice trafficChoice,
+            String from,
+            boolean readOnly) {}
 
     private final ClusterPoller poller;
     private final EventStreamHub hub;
@@ -248,7 +254,14 @@ public class BigScreenController {
                 new Fragment(PAGE, "console-node", new Choices(choices)),
                 new Fragment(PAGE, "console-mode", new Choices(choices)),
                 new Fragment(
-                        PAGE, "actions", new Actions(health, moment.traffic(), from, readOnly)));
+                        PAGE,
+                        "actions",
+                        new Actions(
+                                health,
+                                moment.traffic(),
+                                TrafficChoice.of(moment),
+                                from,
+                                readOnly)));
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.minidynamo.dashboard.control;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
+import dev.minidynamo.client.QuorumChoice;
 import dev.minidynamo.process.ControlException;
 import dev.minidynamo.process.LinkFaultRequest;
 import dev.minidynamo.store.model.NodeId;
@@ -47,8 +48,34 @@ public final class ControlForms {
         }
     }
 
-    /** The field that switches the dashboard's traffic generator on or off. */
-    public record Traffic(@Nullable String on) {
+    /**
+     * The fields that switch the dashboard's traffic generator on or off, and the R, W and mode of
+     * its requests.
+     */
+    public record Traffic(
+            @Nullable String on, @Nullable String r, @Nullable String w, @Nullable String mode) {
+
+        /**
+         * Returns the choice for a cluster with this N. An empty field chooses the nodes' default.
+         */
+        public QuorumChoice quorum(int n) {
+            String chosenMode = stripped(mode);
+            if (!chosenMode.matches("|sloppy|strict")) {
+                throw ControlException.badRequest(
+                        "mode is \"" + chosenMode + "\"; it must be sloppy or strict.");
+            }
+            return new QuorumChoice(
+                    size("r", r, n), size("w", w, n), chosenMode.isEmpty() ? null : chosenMode);
+        }
+
+        private static @Nullable Integer size(String name, @Nullable String field, int n) {
+            int size = number(name, field, 1);
+            if (size < 1 || size > n) {
+                throw ControlException.badRequest(
+                        name + " is " + size + "; it must be 1 to " + n + ".");
+            }
+            return stripped(field).isEmpty() ? null : size;
+        }
 
         public boolean starts() {
             if (on != null && !on.matches("true|false")) {

@@ -5,6 +5,7 @@ import dev.minidynamo.client.ClientException;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.client.QuorumChoice;
 import dev.minidynamo.client.Server;
 import dev.minidynamo.client.ServerAnswer;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
@@ -92,6 +93,7 @@ public final class TrafficGenerator {
     private final int maxWrites;
     private final Duration interval;
     private @Nullable Run run;
+    private volatile QuorumChoice quorum = QuorumChoice.DEFAULT;
     private volatile boolean closing;
 
     @Autowired
@@ -107,13 +109,19 @@ public final class TrafficGenerator {
         this.interval = interval;
     }
 
-    /** Switches the traffic on, unless it is on already. */
-    public synchronized void start() {
+    /** Switches the traffic on. If it is on already, it goes on with this quorum. */
+    public synchronized void start(QuorumChoice chosen) {
+        quorum = chosen;
         if (run == null || !run.on) {
             run = new Run();
             run.thread.start();
             poller.pollSoon();
         }
+    }
+
+    /** Returns the highest R and W that the nodes accept, which is N. */
+    public int maxQuorum() {
+        return poller.snapshot().config().n();
     }
 
     /** Switches the traffic off. Its keys are then deleted in the background. */
@@ -163,7 +171,8 @@ public final class TrafficGenerator {
                         DisplayFormat.number(last.succeeded.get()),
                         DisplayFormat.number(last.failed.get()),
                         last.state(),
-                        last.failure);
+                        last.failure,
+                        quorum);
     }
 
     /** A run of the traffic, from switching it on to switching it off. */
@@ -218,7 +227,7 @@ public final class TrafficGenerator {
             int number = numbers.getOrDefault(subject, 1);
             String key = key(subject, number);
             try {
-                ServerAnswer read = send(index, KeyLine.get(utf8(key)), KeyQuery.NONE);
+                ServerAnswer read = send(index, KeyLine.get(utf8(key)), quorum.forRead());
                 succeeded.incrementAndGet();
                 if (read.status() != HttpStatus.NOT_FOUND.value() && !isWrittenByTraffic(read)) {
                     numbers.put(subject, number + 1);
@@ -229,7 +238,7 @@ public final class TrafficGenerator {
                 send(
                         index,
                         put.replacing(read.context()),
-                        KeyQuery.NONE.ttl(String.valueOf(TTL.toSeconds())));
+                        quorum.forWrite().ttl(String.valueOf(TTL.toSeconds())));
                 succeeded.incrementAndGet();
                 failing.remove(subject);
             } catch (IOException e) {

@@ -1,5 +1,7 @@
 package dev.minidynamo.dashboard.live;
 
+import dev.minidynamo.client.QuorumChoice;
+
 /**
  * The switch <i>Traffic</i>, and the counts of its last run.
  *
@@ -7,7 +9,13 @@ package dev.minidynamo.dashboard.live;
  * @param failure the reason for the last failure, or an empty text
  */
 public record TrafficView(
-        boolean on, String succeeded, String failed, String state, String failure) {
+        boolean on,
+        String succeeded,
+        String failed,
+        String state,
+        String failure,
+        QuorumChoice quorum) {
 
-    static final TrafficView NEVER_ON = new TrafficView(false, "0", "0", "ok", "");
+    static final TrafficView NEVER_ON =
+            new TrafficView(false, "0", "0", "ok", "", QuorumChoice.DEFAULT);
 }

@@ -3,8 +3,8 @@ package dev.minidynamo.dashboard.scenario;
 import static dev.minidynamo.api.ScenarioKeyNames.withoutRun;
 
 import dev.minidynamo.client.ConditionHeader;
+import dev.minidynamo.client.QuorumChoice;
 import dev.minidynamo.dashboard.console.ExplainedRequest;
-import dev.minidynamo.dashboard.console.QuorumChoice;
 
 import org.jspecify.annotations.Nullable;
 

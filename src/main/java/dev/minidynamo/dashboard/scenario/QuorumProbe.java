@@ -1,8 +1,8 @@
 package dev.minidynamo.dashboard.scenario;
 
 import dev.minidynamo.api.QuorumTable;
+import dev.minidynamo.client.QuorumChoice;
 import dev.minidynamo.dashboard.console.ExplainedRequest;
-import dev.minidynamo.dashboard.console.QuorumChoice;
 import dev.minidynamo.store.model.ClusterConfig;
 
 import org.jspecify.annotations.Nullable;

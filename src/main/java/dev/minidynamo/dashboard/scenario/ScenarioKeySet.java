@@ -1,8 +1,8 @@
 package dev.minidynamo.dashboard.scenario;
 
+import dev.minidynamo.client.QuorumChoice;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.console.ExplainedRequest;
-import dev.minidynamo.dashboard.console.QuorumChoice;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ring.PreferenceList;

@@ -2,9 +2,9 @@ package dev.minidynamo.dashboard.scenario;
 
 import dev.minidynamo.api.QuorumTable;
 import dev.minidynamo.api.ScenarioKeyNames;
+import dev.minidynamo.client.QuorumChoice;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.console.ExplainedRequest;
-import dev.minidynamo.dashboard.console.QuorumChoice;
 import dev.minidynamo.process.ControlException;
 import dev.minidynamo.process.NodeProcessControl.Action;
 import dev.minidynamo.process.NodeProcessView;

@@ -1,8 +1,8 @@
 package dev.minidynamo.dashboard.scenario;
 
+import dev.minidynamo.client.QuorumChoice;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.console.ExplainedRequest;
-import dev.minidynamo.dashboard.console.QuorumChoice;
 import dev.minidynamo.dashboard.scenario.ScenarioDisplay.Focus;
 import dev.minidynamo.dashboard.scenario.ScenarioExchange.CompetingWrite;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.client.QuorumChoice;
 import dev.minidynamo.dashboard.FakeNode;
 import dev.minidynamo.dashboard.FakeNodes;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
@@ -82,7 +83,7 @@ class TrafficGeneratorTest {
     @Test
     void itEndsByItselfAndRemovesItsKeys() {
         assertThat(traffic.view().on()).isFalse();
-        traffic.start();
+        traffic.start(QuorumChoice.DEFAULT);
         await().until(() -> keys("DELETE").size() == 5);
 
         assertThat(traffic.view().on()).isFalse();
@@ -93,7 +94,7 @@ class TrafficGeneratorTest {
 
     @Test
     void itsValuesExpireOnlyAfterAnHourSoThatTheyOutliveASplit() {
-        traffic.start();
+        traffic.start(QuorumChoice.DEFAULT);
         await().until(() -> traffic.keyCount() == 0);
 
         assertThat(nodes.all().stream().flatMap(node -> node.ttls.stream()))
@@ -102,9 +103,22 @@ class TrafficGeneratorTest {
     }
 
     @Test
+    void itsReadsAndWritesHaveTheChosenQuorumButItsCleanUpHasTheDefault() {
+        traffic.start(new QuorumChoice(1, 3, "strict"));
+        await().until(() -> traffic.keyCount() == 0);
+
+        assertThat(nodes.all().stream().flatMap(node -> node.quorums.stream()))
+                .containsOnly(
+                        "GET 1 null strict",
+                        "PUT null 3 strict",
+                        "GET null null null",
+                        "DELETE null null null");
+    }
+
+    @Test
     void aRequestThatGetsNoAnswerGoesToAnotherNode() {
         nodes.all().get(1).close();
-        traffic.start();
+        traffic.start(QuorumChoice.DEFAULT);
         await().until(() -> traffic.keyCount() == 0);
 
         assertThat(counts()).isEqualTo("10 succeeded, 0 failed");
@@ -116,7 +130,7 @@ class TrafficGeneratorTest {
         n1.contentTypes.put("traffic/tea", TrafficKeys.CONTENT_TYPE);
         n1.values.put("traffic/tea", new byte[] {'x'});
         nodes.all().forEach(node -> node.refuses = true);
-        traffic.start();
+        traffic.start(QuorumChoice.DEFAULT);
         await().until(() -> n1.asked.size() > 3);
 
         assertThat(counts()).isEqualTo("0 succeeded, 5 failed");
@@ -130,7 +144,7 @@ class TrafficGeneratorTest {
         traffic = new TrafficGenerator(poller, http, 1_000, Duration.ofMillis(20));
         assertThat(traffic.view().state()).isEqualTo("ok");
         nodes.all().getFirst().refuses = true;
-        traffic.start();
+        traffic.start(QuorumChoice.DEFAULT);
         await().until(() -> traffic.view().state().equals("failing"));
 
         nodes.all().getFirst().refuses = false;
@@ -142,7 +156,7 @@ class TrafficGeneratorTest {
     @Test
     void itLeavesTheKeyOfAnotherClientAlone() {
         nodes.all().getFirst().values.put("traffic/tea", new byte[] {'x'});
-        new TrafficGenerator(poller, http, 10, Duration.ofMillis(100)).start();
+        new TrafficGenerator(poller, http, 10, Duration.ofMillis(100)).start(QuorumChoice.DEFAULT);
         await().until(() -> keys("DELETE").contains(" traffic/color"));
 
         assertThat(keys("PUT")).contains(" traffic/tea-2").doesNotContain(" traffic/tea");
@@ -151,7 +165,7 @@ class TrafficGeneratorTest {
 
     @Test
     void theKeysAreRemovedBeforeTheNodesEnd() {
-        new TrafficGenerator(poller, http, supervisor).start();
+        new TrafficGenerator(poller, http, supervisor).start(QuorumChoice.DEFAULT);
         await().until(() -> !keys("PUT").isEmpty());
         supervisor.close();
 

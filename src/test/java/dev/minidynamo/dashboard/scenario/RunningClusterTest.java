@@ -21,10 +21,10 @@ import com.github.tomakehurst.wiremock.stubbing.StubMapping;
 
 import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.client.QuorumChoice;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.EventTimeline;
 import dev.minidynamo.dashboard.cluster.SampleReports;
-import dev.minidynamo.dashboard.console.QuorumChoice;
 import dev.minidynamo.dashboard.control.ControlService;
 import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.dashboard.live.TrafficGenerator;

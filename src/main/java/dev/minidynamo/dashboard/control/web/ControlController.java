@@ -249,7 +249,7 @@ class ControlController {
             return new Done("Traffic is off. Its keys are being removed.");
         }
         scenarios.requireNoneRunning();
-        traffic.start();
+        traffic.start(form.quorum(traffic.maxQuorum()));
         return new Done(
                 "Traffic is on: two reads and two writes a second, for at most ten minutes.");
     }

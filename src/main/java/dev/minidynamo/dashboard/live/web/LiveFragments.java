@@ -24,6 +24,7 @@ import dev.minidynamo.dashboard.live.NodeHead;
 import dev.minidynamo.dashboard.live.QuorumTableFragment;
 import dev.minidynamo.dashboard.live.RingFragments;
 import dev.minidynamo.dashboard.live.RingGeometry;
+import dev.minidynamo.dashboard.live.TrafficChoice;
 import dev.minidynamo.dashboard.live.TrafficView;
 import dev.minidynamo.dashboard.scenario.ScenarioDisplay;
 import dev.minidynamo.dashboard.scenario.ScenarioPanel;
@@ -51,6 +52,8 @@ class LiveFragments {
     public record NodeAddress(String node, String published, String url) {}
 
     record HealthBar(HealthView health, TrafficView traffic, boolean readOnly) {}
+
+    record TrafficCard(TrafficChoice trafficChoice, boolean readOnly) {}
 
     record Health(HealthView health) {}
 
@@ -194,6 +197,10 @@ class LiveFragments {
                                 "parts/health",
                                 "health",
                                 new HealthBar(health, moment.traffic(), readOnly)),
+                        new Fragment(
+                                "parts/health",
+                                "traffic-card",
+                                new TrafficCard(TrafficChoice.of(moment), readOnly)),
                         new Fragment("parts/health", "nodes-file", new Health(health)),
                         new Fragment("parts/health", "sentence", new Health(health)),
                         new Fragment("parts/ring", "ring-head", new RingHead(ring, readOnly)),

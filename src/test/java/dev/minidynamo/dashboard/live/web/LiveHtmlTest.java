@@ -6,6 +6,7 @@ import static dev.minidynamo.dashboard.cluster.SampleSnapshots.NOW;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.client.QuorumChoice;
 import dev.minidynamo.dashboard.AbstractDashboardTest;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.EventTimeline;
@@ -43,7 +44,8 @@ class LiveHtmlTest extends AbstractDashboardTest {
     @Autowired private FragmentRenderer renderer;
 
     private static Moment moment(ClusterSnapshot sample, EventTimeline.Event... events) {
-        TrafficView traffic = new TrafficView(true, "92", "3", "failing", "n1 refused");
+        TrafficView traffic =
+                new TrafficView(true, "92", "3", "failing", "n1 refused", QuorumChoice.DEFAULT);
         return new Moment(
                 sample, ClusterView.of(sample, Map.of()), traffic, List.of(events), 0, false, NOW);
     }
@@ -294,7 +296,7 @@ class LiveHtmlTest extends AbstractDashboardTest {
     @Test
     void anEmptyTableOffersTrafficUntilItIsOn() {
         ClusterSnapshot empty = SampleSnapshots.healthy(3);
-        TrafficView off = new TrafficView(false, "0", "0", "ok", "");
+        TrafficView off = new TrafficView(false, "0", "0", "ok", "", QuorumChoice.DEFAULT);
         Moment moment =
                 new Moment(empty, ClusterView.of(empty, Map.of()), off, List.of(), 0, true, NOW);
 

@@ -1,6 +1,4 @@
-package dev.minidynamo.dashboard.console;
-
-import dev.minidynamo.client.KeyQuery;
+package dev.minidynamo.client;
 
 import org.jspecify.annotations.Nullable;
 
