@@ -32,6 +32,9 @@ record EntityTags(List<String> sent) {
 
     /** Reads all lines of a header, and leaves out empty tags. */
     static EntityTags of(HttpFields headers, HttpHeader header) {
+        if (!headers.contains(header)) {
+            return new EntityTags(List.of());
+        }
         return new EntityTags(
                 headers.getValuesList(header).stream()
                         .flatMap(line -> ELEMENT.matcher(line).results())

@@ -90,7 +90,13 @@ public abstract sealed class RequestRound permits ReadRound, WriteRound, SweepRo
 
     /** Whether no node can still answer, because each has answered or failed. */
     final boolean isOver() {
-        return participants.stream().noneMatch(RoundParticipant::isOpen);
+        // A stream would cost more than the check, which runs for every reply.
+        for (RoundParticipant node : participants) {
+            if (node.isOpen()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Whether any node has given this answer. */
