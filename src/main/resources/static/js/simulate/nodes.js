@@ -51,7 +51,7 @@ function copy(film, held, rank, r) {
   const values = siblingsOf(version.value);
   if (values.length > 1) {
     const lines = [values[0], values.length > 2 ? `${values.length - 1} more` : values[1]];
-    return draw("g", { class: "siblings" }, draw("title", {}, `Siblings: ${values.join(", ")}`), ...lines.map((line, i) => moved(chip(shortened(line, LINE), Math.min(20, 150 / line.length), attributes), 0, r * (0.44 * i - 0.06))));
+    return draw("g", { class: "siblings" }, draw("title", {}, `Siblings: ${values.join(", ")}`), ...lines.map((line, i) => moved(chip(shortened(line, LINE), Math.min(22, 190 / line.length), attributes), 0, r * (0.44 * i - 0.06))));
   }
   const value = chip(version.value, Math.min(version.timestamp ? 24 : 27, 190 / version.value.length), attributes);
   if (!version.timestamp) return moved(value, 0, r * 0.2);

@@ -1,7 +1,9 @@
 // Runs the program that the nodes are in this browser, in a worker, so that the page goes on meanwhile.
 const CANNOT_RUN =
   "This browser cannot run the lessons. They need Chrome 137, Firefox 131, Safari 26 or newer, with WebAssembly enabled. Safari’s Lockdown Mode disables it.";
+const PATIENCE = 10_000; // for one call of a visitor's function, which may never end
 const asked = [];
+let watchdog;
 let program;
 let say = () => {};
 
@@ -73,14 +75,23 @@ async function launchInSandbox(program) {
   return { postMessage, terminate: () => frame.remove() };
 }
 
-function hear({ data: { json, error, cannotRun, ...where } }) {
+function hear({ data: { json, error, cannotRun, inRule, ...where } }) {
+  clearTimeout(watchdog);
+  if (inRule) watchdog = setTimeout(stopEndlessRule, PATIENCE);
+  if (inRule !== undefined) return;
   const { resolve, reject } = asked.shift();
   if (json !== undefined) resolve(JSON.parse(json));
   else reject(Object.assign(new Error(cannotRun ? CANNOT_RUN : error), where));
 }
 
+function stopEndlessRule() {
+  asked.shift().reject(new Error("The function did not end, so it was stopped."));
+  stop();
+}
+
 // A worker of which a file is missing answers nothing.
 function giveUp() {
+  clearTimeout(watchdog);
   program = undefined;
   for (const { reject } of asked.splice(0)) reject(new Error("A file of the program could not be loaded. Reload the page to try again."));
 }

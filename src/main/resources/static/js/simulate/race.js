@@ -1,7 +1,7 @@
 // A race for a booking: a lane with the requests of each client, and how far the nodes have got with the highest ballot.
 import { hiddenCells, highestBallot, lastBallotOf, versionName } from "./nodes.js";
 import { RACE_SIZE, placeOf, placeOfClient } from "./places.js";
-import { draw } from "./svg.js";
+import { draw, explainable } from "./svg.js";
 
 const LANE = { left: 78, right: RACE_SIZE.width - 24, top: 92, pitch: 78, height: 68 };
 const LEAST_WIDTH = { ask: 112, write: 204 };
@@ -33,9 +33,9 @@ function requestsOf(film, title) {
   const from = startOfRace(film, title);
   const to = endOfRace(film, title);
   return film.told.requests
-    .map(({ client, question, answer }) => {
+    .map(({ client, question, answer }, index) => {
       const [request, response] = [film.messages[question], film.messages[answer]];
-      return { client, request, response, begin: request.arrived, end: response?.arrived >= 0 ? response.arrived : film.last + 1 };
+      return { client, index, request, response, begin: request.arrived, end: response?.arrived >= 0 ? response.arrived : film.last + 1 };
     })
     .filter(({ client, begin }) => client && begin > from && begin <= to);
 }
@@ -81,9 +81,9 @@ function outcomeOf({ request, version, response: { kind, label } }) {
   return { state: kind, text: OUTCOMES[label] };
 }
 
-function drawBar({ request, version, left, right }, { state, text }) {
+function drawBar({ index, request, version, left, right }, { state, text }) {
   const x = (left + right) / 2;
-  return draw("g", { class: "request", "data-outcome": state },
+  return draw("g", { class: "request", "data-outcome": state, ...(state === "open" ? {} : explainable(index)) },
     draw("rect", { x: left, y: -LANE.height / 2, width: right - left, height: LANE.height, rx: 10 }),
     draw("text", { x, y: -7 }, request.kind === "ask" ? "read " : `write “${request.label}” ${version ? `if ${version} ` : ""}`),
     draw("text", { x, y: 23, class: "result" }, text));

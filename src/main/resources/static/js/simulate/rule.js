@@ -3,8 +3,8 @@ import { keep, recall } from "../storage.js";
 import { findingOf, lineOfMistake, prepare, stop } from "./program.js";
 
 const RUNS = 200;
+const SOLVED = `Solved: your rule works in all ${RUNS} runs.`;
 const COMPARED = 20; // runs that tell how good a wrong rule is
-const PATIENCE = 10_000; // for one run, since a function may never end
 const find = (id) => document.getElementById(id);
 
 const RULES = {
@@ -70,7 +70,10 @@ export function prepareRule(name, code, { showMoment, showBeginning, edited }) {
   borrowed = code !== null && own !== null && own !== code;
   const kept = borrowed ? `rule-${name}:${code}` : `rule-${name}`;
   find("code").value = recall(kept) ?? code ?? first;
+  const showTask = () => (find("mistake").hidden = find("code").value !== first);
+  showTask();
   find("code").addEventListener("input", () => {
+    showTask();
     keep(kept, find("code").value);
     edited();
   });
@@ -79,6 +82,7 @@ export function prepareRule(name, code, { showMoment, showBeginning, edited }) {
   find("own-home").textContent = rule.home;
   find("own-text").textContent = rule.own.join("\n");
   if (code !== null && code !== first && code !== own) say("This function came with the link. Read it before you run it.");
+  else if (find("code").value === recall(`solved-${name}`)) say(SOLVED, "ok");
   find("rule").addEventListener("submit", (event) => {
     event.preventDefault();
     find("player").dataset.idle = "";
@@ -87,6 +91,8 @@ export function prepareRule(name, code, { showMoment, showBeginning, edited }) {
   });
   find("first").addEventListener("click", () => {
     find("code").value = first;
+    showTask();
+    say("");
     keep(kept, borrowed ? first : null);
     edited();
   });
@@ -122,7 +128,7 @@ async function live(name, isLatest) {
   broken = 0;
   for (let run = 1; run <= (broken ? COMPARED : RUNS); run++) {
     showRun(run, broken ? COMPARED : RUNS);
-    const finding = await inTime(findingOf(new URLSearchParams({ rule: name, run, code: agreed }), say));
+    const finding = await findingOf(new URLSearchParams({ rule: name, run, code: agreed }), say);
     if (!isLatest()) return;
     if (finding.event < 0) works += run <= COMPARED;
     else if (!broken) {
@@ -131,8 +137,10 @@ async function live(name, isLatest) {
       say(`Run ${run} of ${RUNS} fails. ${finding.text}`, "broken");
     }
   }
-  if (!broken) say(`Solved: your rule works in all ${RUNS} runs.`, "ok");
-  else if (broken <= COMPARED) compare(works);
+  if (!broken) {
+    keep(`solved-${name}`, agreed);
+    say(SOLVED, "ok");
+  } else if (broken <= COMPARED) compare(works);
 }
 
 function showRun(run, runs) {
@@ -145,21 +153,6 @@ function compare(works) {
   const before = score === undefined ? "" : works > score ? `, more than your last one (${score})` : works < score ? `, fewer than your last one (${score})` : ", as many as your last one";
   find("score").textContent = `The function works in ${works} of the first ${COMPARED} runs${before}.`;
   score = works;
-}
-
-async function inTime(finding) {
-  let timer;
-  const tooLong = new Promise((_, reject) => {
-    timer = setTimeout(() => {
-      reject(new Error("The function did not end, so it was stopped."));
-      stop();
-    }, PATIENCE);
-  });
-  try {
-    return await Promise.race([finding, tooLong]);
-  } finally {
-    clearTimeout(timer);
-  }
 }
 
 function say(sentence, level = "") {

@@ -5,21 +5,22 @@ import { drawNode, drawSiblings, siblingsOf } from "./nodes.js";
 import { RACE_SIZE, placeOf, placeOfClient, placeOfCross, shownNodes, showsRace } from "./places.js";
 import { drawRace, hasBallots, startOfRace } from "./race.js";
 import { drawRing } from "./ring.js";
-import { draw, shortened } from "./svg.js";
+import { draw, explainable, shortened } from "./svg.js";
 import { drawTrees } from "./trees.js";
 
 export class Stage {
-  constructor(place, choose, open) {
+  constructor(place, choose, open, explain) {
     this.layers = Object.fromEntries(["back", "nodes", "messages", "client"].map((name) => [name, draw("g", { class: name })]));
     this.messages = new Messages(this.layers.messages, choose);
     this.picture = draw("svg", { role: "group", "aria-label": "The nodes and their messages" }, ...Object.values(this.layers));
     place.replaceChildren(this.picture);
-    const opened = ({ target }) => target.closest("[data-act]");
-    this.picture.addEventListener("click", (event) => opened(event) && open(opened(event)));
+    const pressed = ({ target }) => target.closest("[data-act], [data-request]");
+    const press = (part) => ("act" in part.dataset ? open(part) : explain(+part.dataset.request));
+    this.picture.addEventListener("click", (event) => pressed(event) && press(pressed(event)));
     this.picture.addEventListener("keydown", (event) => {
-      if (!opened(event) || ![" ", "Enter"].includes(event.key)) return;
+      if (!pressed(event) || ![" ", "Enter"].includes(event.key)) return;
       event.preventDefault();
-      open(opened(event));
+      press(pressed(event));
     });
   }
 
@@ -75,9 +76,10 @@ function client(film, name, heard) {
   const fault = faultOf(film, heard);
   const label = film.clients.includes(heard.label) ? `“${heard.label}”` : shortened(heard.label, 20);
   const siblings = siblingsOf(heard.label);
-  const size = Math.max(15, Math.min(24, 220 / label.length));
+  const size = Math.max(20, Math.min(24, 220 / label.length));
   const top = fault ? -18 : -7;
-  return draw("g", { ...place, "data-kind": heard.kind, "data-fault": fault },
+  const request = film.told.requests.findIndex(({ answer }) => film.messages[answer] === heard);
+  return draw("g", { ...place, "data-kind": heard.kind, "data-fault": fault, ...explainable(request) },
     body(Math.max(fault ? 96 : 84, label.length * size * 0.62 + 30), fault ? 88 : 64),
     draw("text", { dy: top }, name || "client"),
     siblings.length === 2 && label === heard.label ? drawSiblings(siblings, size, top + 21) : draw("text", { dy: top + 25, class: "heard", "font-size": size }, label),

@@ -14,6 +14,9 @@ export const choosable = (film, whom, label) =>
     ? { role: "img", "aria-label": label }
     : { "data-act": whom, tabindex: 0, role: "button", "aria-haspopup": "dialog", [whom ? "aria-description" : "aria-label"]: `${label}: change something` }; // a node is named by what it shows
 
+// Lets a visitor ask why the request with this index got its answer.
+export const explainable = (request) => ({ "data-request": request, tabindex: 0, role: "button", "aria-description": "Why this answer?" });
+
 export const CENTRE = 400;
 
 export function at(angle, radius) {

@@ -23,7 +23,7 @@ export function showTold(place, verdict, film, event, seek, sumsUp) {
 function build(place, film, seek) {
   told = film.told;
   const lanes = [];
-  bars = told.requests.map(({ question, answer }) => {
+  bars = told.requests.map(({ question, answer }, request) => {
     const [asked, heard] = [film.messages[question], film.messages[answer]];
     const end = !heard ? asked.arrived : heard.arrived < 0 ? film.last : heard.arrived;
     const from = asked.sent / film.last;
@@ -33,7 +33,7 @@ function build(place, film, seek) {
     lanes[lane] = to;
     const element = put(Object.assign(document.createElement("button"), { type: "button", tabIndex: -1 }), from, to, lane);
     element.dataset.slot = asked.to % 8;
-    element.addEventListener("click", () => seek(end));
+    element.addEventListener("click", () => seek(end, request));
     return { element, asked, heard, end, middle: (from + to) / 2 };
   });
   ties = told.contradictions.map(({ before, answered, broken, text }) => {

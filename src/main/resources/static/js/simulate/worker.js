@@ -55,19 +55,29 @@ function expect(holds, what) {
 function ruleIn(query) {
   const { rule: name, code } = Object.fromEntries(new URLSearchParams(query.flatMap((one, i) => (i % 2 ? [] : [[one, query[i + 1]]]))));
   if (code === undefined) return null;
-  const written = functionOf(code);
+  const written = watched(() => functionOf(code));
   if (typeof written !== "function") throw new Error("This is not a function.");
   const rule = { name, mistake: null };
   rule.decide = (facts) => {
     if (rule.mistake) return "0";
     try {
-      return DECISIONS[name](written, JSON.parse(facts));
+      return watched(() => DECISIONS[name](written, JSON.parse(facts)));
     } catch (error) {
       rule.mistake = error instanceof Error ? error : new Error(String(error));
       return "0";
     }
   };
   return rule;
+}
+
+// Tells the page when the visitor's code runs, so that the time of the simulation does not count against its limit.
+function watched(call) {
+  postMessage({ inRule: true });
+  try {
+    return call();
+  } finally {
+    postMessage({ inRule: false });
+  }
 }
 
 const functionOf = (code) => new Function(`"use strict"; return (${code}\n);\n//# sourceURL=rule.js`)();

@@ -200,7 +200,12 @@ public final class ReadRound extends RequestRound {
 
     /** Returns the number of answers that count so far. */
     int answered() {
-        return count(node -> node.hasReportedCopy() && (node.isOwner() || counts(node)));
+        return count(this::isCounted);
+    }
+
+    @Override
+    boolean isCounted(RoundParticipant node) {
+        return node.hasReportedCopy() && (node.isOwner() || counts(node));
     }
 
     private boolean counts(RoundParticipant fallback) {

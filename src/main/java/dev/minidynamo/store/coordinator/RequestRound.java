@@ -53,6 +53,9 @@ public abstract sealed class RequestRound permits ReadRound, WriteRound, SweepRo
     /** Returns the answer of a node as it is reported to the client. */
     abstract Kind answerOf(RoundParticipant participant);
 
+    /** Whether the answer of a node counts toward the quorum. */
+    abstract boolean isCounted(RoundParticipant participant);
+
     /** Returns the part of a received cell that has to stay in memory. */
     Cell neededPartOf(Cell found) {
         return found;
@@ -107,7 +110,7 @@ public abstract sealed class RequestRound permits ReadRound, WriteRound, SweepRo
     public final ReplicaAnswersReport.Round report() {
         List<ReplicaAnswer> answers = new ArrayList<>(participants.size());
         for (RoundParticipant node : participants) {
-            answers.add(node.report(answerOf(node)));
+            answers.add(node.report(answerOf(node), isCounted(node)));
         }
         return new ReplicaAnswersReport.Round(needed, answers);
     }
@@ -121,7 +124,7 @@ public abstract sealed class RequestRound permits ReadRound, WriteRound, SweepRo
         if (read == null && write == null) {
             List<ReplicaAnswer> owners =
                     replicas.participants().stream()
-                            .map(owner -> owner.report(owner.answer))
+                            .map(owner -> owner.report(owner.answer, /* counted= */ false))
                             .toList();
             return new ReplicaAnswersReport(
                     strict,

@@ -4,6 +4,7 @@ import dev.minidynamo.store.coordinator.operation.ReplicaAnswer;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswer.Kind;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.protocol.Reply;
@@ -141,13 +142,17 @@ final class RoundParticipant {
         }
     }
 
-    ReplicaAnswer report(Kind reported) {
+    ReplicaAnswer report(Kind reported, boolean counted) {
         NodeId standsInFor = isOwner() ? null : owner;
         return new ReplicaAnswer(
                 id,
                 standsInFor,
                 reported,
                 version,
+                cell instanceof Siblings held
+                        ? held.values().stream().map(Cell.Live::version).toList()
+                        : null,
+                counted,
                 elapsedNanos / 1_000,
                 refusal != null && failedWith instanceof Reply.Refused refused ? refused : null,
                 detail);

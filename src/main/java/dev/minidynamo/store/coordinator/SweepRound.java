@@ -104,6 +104,11 @@ final class SweepRound extends RequestRound {
     }
 
     @Override
+    boolean isCounted(RoundParticipant node) {
+        return node.hasReportedCopy();
+    }
+
+    @Override
     Kind answerOf(RoundParticipant node) {
         if (!node.hasReportedCopy() || (newest != null && node.holds(newest))) {
             return node.answer;

@@ -144,6 +144,17 @@ public sealed class WriteRound extends RequestRound permits SiblingWriteRound {
         return WriteQuorumRule.filled(participants, this::fillsPlace);
     }
 
+    /** Of an owner and its fallbacks, only the first one that fills the place is counted. */
+    @Override
+    boolean isCounted(RoundParticipant node) {
+        for (RoundParticipant other : participants) {
+            if (other.owner.equals(node.owner) && fillsPlace(other)) {
+                return other.id.equals(node.id);
+            }
+        }
+        return false;
+    }
+
     private boolean fillsPlace(RoundParticipant node) {
         RoundParticipant inRead = inPrecedingRead(node);
         return inRead == null

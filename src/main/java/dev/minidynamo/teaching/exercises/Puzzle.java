@@ -18,6 +18,7 @@ import java.util.function.Function;
  * VisitorAction}s.
  *
  * @param acts the maximum number of actions that the visitor may use
+ * @param hint a help that the visitor can open while the goal is not reached
  * @param moral the explanation with references to the paper, shown once the goal is reached
  * @param lesson the name of the lesson on the same subject
  */
@@ -26,6 +27,7 @@ public record Puzzle(
         String title,
         String goal,
         int acts,
+        String hint,
         String moral,
         String lesson,
         Setup scene,

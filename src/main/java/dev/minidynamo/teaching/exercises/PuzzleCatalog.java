@@ -22,6 +22,7 @@ public final class PuzzleCatalog {
                             "Every write needs all three nodes here: N = 3 and W = 3. Make a write"
                                     + " fail while two nodes are up.",
                             2,
+                            "Stop one node first, and then send a write to another one.",
                             "With W = N, one dead owner stops a write, unless a spare node stands"
                                 + " in for it. This cluster has no spare node. Most services at"
                                 + " Amazon used N = 3, R = 2 and W = 2 (§6): two nodes are enough.",
@@ -34,6 +35,8 @@ public final class PuzzleCatalog {
                             "The key “cart/ann” keeps concurrent writes. Make it hold two values at"
                                     + " the same time.",
                             2,
+                            "A write replaces only what its client has read. What if two clients"
+                                    + " write without reading?",
                             "A write replaces only what its client has read. Neither client had"
                                     + " read the other's value, so the store keeps both, and the"
                                     + " next reader merges them (§4.4).",
@@ -46,6 +49,8 @@ public final class PuzzleCatalog {
                             "Lunch is soup, and hints are off. Make a node miss a write and get it"
                                     + " later, although nobody reads.",
                             3,
+                            "A node that is down misses every write. What does it do once it is"
+                                    + " back?",
                             "Nodes compare hash trees of their keys all the time. So they find and"
                                     + " fetch what they lack, even if nobody reads the key"
                                     + " (§4.7).",
@@ -59,6 +64,7 @@ public final class PuzzleCatalog {
                             "Lunch is soup. Here, nodes forget a delete at once, and keep no hint"
                                     + " of it. Make soup come back after a client has deleted it.",
                             3,
+                            "One node must miss the delete, so the order of your acts matters.",
                             "Without a mark of the delete, nobody can tell an old copy from a new"
                                     + " value. So real nodes keep such a mark, a tombstone, until"
                                     + " all of them have it. The Dynamo paper does not describe"
@@ -76,6 +82,7 @@ public final class PuzzleCatalog {
                                     + " disappear from all nodes after a client was told that it is"
                                     + " written.",
                             3,
+                            "A write that only one node stores is on only one disk.",
                             "With W = 1 the client has its answer while only one disk has the"
                                     + " value. If that disk fails, the value is gone. A higher W"
                                     + " costs time and makes this less likely (§6).",
@@ -89,6 +96,7 @@ public final class PuzzleCatalog {
                                     + " clients write, both with success, and make one of the two"
                                     + " values disappear.",
                             3,
+                            "Write on both sides of the cut link, and then let the two nodes meet.",
                             "Neither node knew of the other's write. For an ordinary key the higher"
                                     + " timestamp wins, and the other value is lost: “last write"
                                     + " wins” (§6.1). Keys like “cart/ann” keep both.",
@@ -102,6 +110,8 @@ public final class PuzzleCatalog {
                                     + " only each other. R + W = 4 is more than N = 3. Make a read"
                                     + " return an old value anyway.",
                             2,
+                            "The larger side can take a write without n1 and n3. Which side should"
+                                    + " the read ask?",
                             "If R + W > N, a read asks at least one node that has the latest write,"
                                     + " as long as the key's own nodes answer. Here some of them"
                                     + " could not be reached, and other nodes took their place: a"
@@ -109,7 +119,7 @@ public final class PuzzleCatalog {
                                     + " return an old value (§4.6).",
                             "sloppy-quorum",
                             new Setup(LessonSetup.of(5), Set.of(), PuzzleCatalog::split),
-                            RecordedRunQueries::oldRead));
+                            PuzzleGoals::old));
 
     private PuzzleCatalog() {}
 

@@ -4,7 +4,13 @@ import dev.minidynamo.teaching.exercises.RecordedRunQueries.Write;
 import dev.minidynamo.teaching.recording.PuzzleOrRuleVerdict;
 import dev.minidynamo.teaching.recording.Recording;
 
-/** Checks whether a recorded run reaches the goal of a puzzle, and at which event. */
+import java.util.HashSet;
+import java.util.List;
+
+/**
+ * Checks whether a recorded run reaches the goal of a puzzle, and at which event. Otherwise, names
+ * the first part of the goal that is not met.
+ */
 final class PuzzleGoals {
 
     /**
@@ -12,6 +18,8 @@ final class PuzzleGoals {
      * that gets it later has missed it.
      */
     private static final long MISSED_MILLIS = 1_000;
+
+    private static final String FEWER_THAN_TWO = "Fewer than two writes have succeeded.";
 
     private PuzzleGoals() {}
 
@@ -25,7 +33,13 @@ final class PuzzleGoals {
                         write.event(), node + " refuses the write: " + write.answer() + ".");
             }
         }
-        return PuzzleOrRuleVerdict.NONE;
+        return PuzzleOrRuleVerdict.unmet(
+                run.writes().isEmpty()
+                        ? "No client has written."
+                        : run.writes().stream().allMatch(Write::done)
+                                ? "Every write has succeeded."
+                                : "A write has failed, but not on a running node while exactly two"
+                                        + " nodes were up.");
     }
 
     static PuzzleOrRuleVerdict both(RecordedRunQueries run) {
@@ -36,7 +50,10 @@ final class PuzzleGoals {
                 return new PuzzleOrRuleVerdict(event, run.name(node) + " holds " + both + ".");
             }
         }
-        return PuzzleOrRuleVerdict.NONE;
+        return PuzzleOrRuleVerdict.unmet(
+                succeeded(run).size() < 2
+                        ? FEWER_THAN_TWO
+                        : "No node has held two values at once.");
     }
 
     static PuzzleOrRuleVerdict caughtUp(RecordedRunQueries run) {
@@ -52,7 +69,16 @@ final class PuzzleGoals {
                 }
             }
         }
-        return PuzzleOrRuleVerdict.NONE;
+        var values = new HashSet<String>();
+        run.nodes().forEach(node -> values.add(run.valueOf(run.lastEvent(), node)));
+        return PuzzleOrRuleVerdict.unmet(
+                run.hasReads()
+                        ? "A client has read the key."
+                        : run.writes().size() < 2
+                                ? "No client has written after soup."
+                                : values.size() == 1
+                                        ? "No node has missed a write for more than a second."
+                                        : "A node has missed a write, but has not got it later.");
     }
 
     static PuzzleOrRuleVerdict back(RecordedRunQueries run) {
@@ -69,7 +95,17 @@ final class PuzzleGoals {
                 }
             }
         }
-        return PuzzleOrRuleVerdict.NONE;
+        List<Write> deletes = succeeded(run).stream().filter(write -> write.leaves("")).toList();
+        return PuzzleOrRuleVerdict.unmet(
+                deletes.isEmpty()
+                        ? "No delete has succeeded."
+                        : run.isReplaced(deletes.getLast())
+                                ? "A client has written again after the delete."
+                                : run.isAnywhere(run.lastEvent(), "soup")
+                                        ? "A node still has soup, but no node that has deleted soup"
+                                                + " has got it back."
+                                        : "The delete has reached every node, so no copy of soup is"
+                                                + " left that could come back.");
     }
 
     static PuzzleOrRuleVerdict lost(RecordedRunQueries run) {
@@ -83,7 +119,13 @@ final class PuzzleGoals {
                 return new PuzzleOrRuleVerdict(event, what + " No node has it any more.");
             }
         }
-        return PuzzleOrRuleVerdict.NONE;
+        List<Write> puts = succeeded(run).stream().filter(write -> !write.leaves("")).toList();
+        return PuzzleOrRuleVerdict.unmet(
+                puts.isEmpty()
+                        ? "No client was told that a value is written."
+                        : run.isReplaced(puts.getLast())
+                                ? "A client has replaced or deleted the value, which is no loss."
+                                : "A node still has the value, as its copy or as a hint.");
     }
 
     /**
@@ -126,6 +168,30 @@ final class PuzzleGoals {
                 }
             }
         }
-        return PuzzleOrRuleVerdict.NONE;
+        return PuzzleOrRuleVerdict.unmet(
+                succeeded(run).size() < 2
+                        ? FEWER_THAN_TWO
+                        : succeeded(run).stream().map(Write::node).distinct().count() == 1
+                                ? "Both writes went through the same node."
+                                : "Neither value has replaced the other on a node that did not know"
+                                        + " of it.");
+    }
+
+    static PuzzleOrRuleVerdict old(RecordedRunQueries run) {
+        var found = run.recording().told().contradictions();
+        if (!found.isEmpty()) {
+            int event = run.answerEventOf(found.getFirst().answered());
+            return new PuzzleOrRuleVerdict(event, found.getFirst().text());
+        }
+        return PuzzleOrRuleVerdict.unmet(
+                succeeded(run).size() < 2
+                        ? "No write after soup has succeeded, so no value is old."
+                        : run.hasReads()
+                                ? "No read has returned an old value."
+                                : "No client has read the key.");
+    }
+
+    private static List<Write> succeeded(RecordedRunQueries run) {
+        return run.writes().stream().filter(Write::done).toList();
     }
 }

@@ -3,7 +3,6 @@ package dev.minidynamo.teaching.exercises;
 import dev.minidynamo.teaching.lessons.VisitorAction;
 import dev.minidynamo.teaching.recording.ClientObservations;
 import dev.minidynamo.teaching.recording.MessageLabel;
-import dev.minidynamo.teaching.recording.PuzzleOrRuleVerdict;
 import dev.minidynamo.teaching.recording.RecordedCondition;
 import dev.minidynamo.teaching.recording.RecordedNodeState;
 import dev.minidynamo.teaching.recording.Recording;
@@ -147,16 +146,7 @@ record RecordedRunQueries(Recording recording) {
         return recording.events().size() - 1;
     }
 
-    /** Finds the first answer to a client that contradicts an earlier answer. */
-    PuzzleOrRuleVerdict oldRead() {
-        return recording.told().contradictions().stream()
-                .findFirst()
-                .map(found ->
-                        new PuzzleOrRuleVerdict(answerEventOf(found.answered()), found.text()))
-                .orElse(PuzzleOrRuleVerdict.NONE);
-    }
-
-    private int answerEventOf(int request) {
+    int answerEventOf(int request) {
         return recording
                 .messages()
                 .get(recording.told().requests().get(request).answer())

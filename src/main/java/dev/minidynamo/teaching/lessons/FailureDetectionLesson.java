@@ -25,6 +25,9 @@ final class FailureDetectionLesson {
                             "What happens without failure detection?",
                             FailureDetectionLesson::withoutHeartbeats);
 
+    /** The step in which the paused node counts as down, counted from 0. */
+    private static final int PAUSED_AND_DOWN_STEP = 3;
+
     private FailureDetectionLesson() {}
 
     private static void script(LessonScript script) {
@@ -80,6 +83,23 @@ final class FailureDetectionLesson {
                 .believes(3, 1, Liveness.UP)
                 .believes(3, 2, Liveness.UP)
                 .await();
+        compareWithKill(script);
+    }
+
+    private static void compareWithKill(LessonScript script) {
+        script.step(
+                "The link works again, and {3} is killed. Its machine refuses connections, which is"
+                    + " noticed sooner. But {1} and {2} conclude the same as after the pause: {3}"
+                    + " is down.");
+        script.recallStep(PAUSED_AND_DOWN_STEP);
+        script.cut(1, 2, false);
+        script.expect().believes(1, 2, Liveness.UP).believes(2, 1, Liveness.UP).await();
+        script.kill(3);
+        script.expect().believes(1, 3, Liveness.DOWN).believes(2, 3, Liveness.DOWN).await();
+
+        script.explain(
+                "A dead machine cannot even refuse: it is as silent as a slow one. So “down” is"
+                        + " only a guess.");
     }
 
     private static Expectation expectSilence(LessonScript script) {

@@ -4,8 +4,6 @@ import dev.minidynamo.store.Node;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
-import dev.minidynamo.store.coordinator.operation.ReplicaAnswer;
-import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport.Round;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.extensions.conditions.ConditionalWrite;
@@ -22,7 +20,6 @@ import dev.minidynamo.teaching.recording.RecordedClientResult;
 import dev.minidynamo.teaching.recording.RecordedVersionTable;
 import dev.minidynamo.teaching.recording.SimClusterRecorder;
 import dev.minidynamo.teaching.simulator.SimCluster;
-import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.jspecify.annotations.Nullable;
@@ -50,6 +47,7 @@ final class LessonClient {
     private final SimCluster cluster;
     private final SimClusterRecorder recorder;
     private final Key key;
+    private final boolean ofVisitor;
     private @Nullable Siblings seen;
     private List<Cell.Live> valuesRead = List.of();
     private int waiting;
@@ -57,7 +55,13 @@ final class LessonClient {
     /** The condition that the key has not changed since the last successful read. */
     private WriteCondition unchanged = WriteCondition.ABSENT;
 
-    LessonClient(String name, SimCluster cluster, SimClusterRecorder recorder, Key key) {
+    LessonClient(
+            String name,
+            SimCluster cluster,
+            SimClusterRecorder recorder,
+            Key key,
+            boolean ofVisitor) {
+        this.ofVisitor = ofVisitor;
         this.name = name;
         this.cluster = cluster;
         this.recorder = recorder;
@@ -186,96 +190,53 @@ final class LessonClient {
             }
             cluster.after(
                     node == null ? 0 : MAX_WAIT_MILLIS,
-                    () ->
-                            end(
-                                    RecordedClientResult.SILENCE,
-                                    explain(Outcome.SILENCE, written, Round.NONE, "")));
+                    () -> end(RecordedClientResult.SILENCE, Outcome.SILENCE, written));
         }
 
         void onRead(ReadOutcome outcome) {
             RecordedClientResult result = RecordedClientResult.of(key, outcome);
-            Round round = outcome.rounds().asked();
-            if (outcome instanceof ReadOutcome.Unavailable failure) {
-                end(result, explain(Outcome.REFUSAL, written, round, failure.why()));
+            if (outcome instanceof ReadOutcome.Unavailable) {
+                end(result, Outcome.REFUSAL, written);
             } else if (!ended) {
                 remember(outcome);
-                HeldValue value = RecordedVersionTable.valueOf(outcome.values());
-                end(result, explain(Outcome.SUCCESS, value, round, ""));
+                end(result, Outcome.SUCCESS, RecordedVersionTable.valueOf(outcome.values()));
             }
         }
 
         void onWritten(WriteOutcome outcome) {
-            Round round = new Round(neededBy(outcome), outcome.replicas());
             end(
                     RecordedClientResult.of(outcome),
                     switch (outcome) {
-                        case WriteOutcome.Written _ -> explain(Outcome.SUCCESS, written, round, "");
-                        case WriteOutcome.Rejected failure ->
-                                explain(Outcome.REFUSAL, written, round, failure.why());
-                        case WriteOutcome.Conflict failure ->
-                                explain(Outcome.REFUSAL, written, round, failure.why());
-                        case WriteOutcome.ConditionFailed _ ->
-                                explain(Outcome.CONDITION_FAILED, written, round, "");
-                        case WriteOutcome.Unsettled failure ->
-                                explain(Outcome.UNCERTAIN, written, round, failure.why());
-                        case WriteOutcome.Indeterminate _, WriteOutcome.DiskFull _ ->
-                                explain(Outcome.UNCERTAIN, written, round, "too few nodes have it");
-                    });
+                        case WriteOutcome.Written _ -> Outcome.SUCCESS;
+                        case WriteOutcome.Rejected _, WriteOutcome.Conflict _ -> Outcome.REFUSAL;
+                        case WriteOutcome.ConditionFailed _ -> Outcome.CONDITION_FAILED;
+                        case WriteOutcome.Unsettled _,
+                                WriteOutcome.Indeterminate _,
+                                WriteOutcome.DiskFull _ ->
+                                Outcome.UNCERTAIN;
+                    },
+                    written);
         }
 
         void refuse(String why) {
-            end(
-                    RecordedClientResult.failure(why),
-                    explain(Outcome.REFUSAL, written, Round.NONE, why));
+            end(RecordedClientResult.failure(why), Outcome.REFUSAL, written);
         }
 
-        private static int neededBy(WriteOutcome outcome) {
-            return switch (outcome) {
-                case WriteOutcome.Rejected rejected -> rejected.needed();
-                case WriteOutcome.Indeterminate uncertain -> uncertain.needed();
-                default -> 0;
-            };
-        }
-
-        /**
-         * Adds its reason to an answer. The coordinator's own text is the reason for a failure only
-         * if enough nodes were left.
-         */
-        private Fact.ExplainedAnswer explain(
-                Outcome outcome, HeldValue value, Round round, String why) {
-            List<Integer> nodes =
-                    round.replicas().stream()
-                            .filter(replica ->
-                                    outcome == Outcome.SUCCESS
-                                            ? replica.answer().isAnswer()
-                                            : isLost(replica.answer()))
-                            .map(replica -> SimClusterSpec.index(replica.node()))
-                            .sorted()
-                            .toList();
+        private void end(RecordedClientResult result, Outcome outcome, HeldValue value) {
+            if (ended) {
+                return;
+            }
+            ended = true;
+            waiting--;
             boolean write = !written.equals(HeldValue.NOTHING);
             Fact.Answer answer =
                     new Fact.Answer(
                             name, coordinator.index, recorder.indexOf(key), write, outcome, value);
-            boolean tooFew =
-                    !nodes.isEmpty() && round.replicas().size() - nodes.size() < round.required();
-            return new Fact.ExplainedAnswer(answer, nodes, round.required(), tooFew ? "" : why);
-        }
-
-        private static boolean isLost(ReplicaAnswer.Kind kind) {
-            return !kind.isAnswer()
-                    && kind != ReplicaAnswer.Kind.UNASKED
-                    && kind != ReplicaAnswer.Kind.PENDING;
-        }
-
-        private void end(RecordedClientResult result, Fact.ExplainedAnswer explained) {
-            if (!ended) {
-                ended = true;
-                waiting--;
-                recorder.onClientAnswer(request, result);
-                recorder.add(explained.answer());
-                recorder.add(explained);
-                recorder.add(new Fact.Latency((cluster.loop.nowNanos() - beganNanos) / 1_000));
-            }
+            long micros = (cluster.loop.nowNanos() - beganNanos) / 1_000;
+            recorder.onClientAnswer(request, result);
+            recorder.add(answer);
+            recorder.add(new Fact.RequestEnd(answer, request.index, ofVisitor, micros));
+            recorder.add(new Fact.Latency(micros));
         }
     }
 }

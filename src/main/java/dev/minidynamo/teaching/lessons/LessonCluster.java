@@ -14,6 +14,7 @@ import dev.minidynamo.teaching.recording.HeldValue;
 import dev.minidynamo.teaching.recording.RecordedCondition;
 import dev.minidynamo.teaching.recording.RecordedFacts;
 import dev.minidynamo.teaching.recording.SimClusterRecorder;
+import dev.minidynamo.teaching.simulator.OptionalStoreFeature;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
@@ -44,6 +45,12 @@ public class LessonCluster {
 
     /** The time before the lesson begins, in which the nodes meet and agree on their ring. */
     private static final long WARM_UP_MILLIS = 6_000;
+
+    /**
+     * Nodes that sync at intervals do so as the warm-up ends, which would hide the first unsynced
+     * write.
+     */
+    private static final long AFTER_SYNC_MILLIS = 100;
 
     /**
      * The default limit for waiting for an event. It is longer than the grace period of simulated
@@ -95,8 +102,10 @@ public class LessonCluster {
     /**
      * Starts the nodes, waits until they have exchanged heartbeats, and writes the keys besides the
      * lesson's key.
+     *
+     * @param compared the actions whose keys are recorded too, so that two runs can be compared
      */
-    LessonCluster(LessonSetup setup, LessonRunOverrides overrides) {
+    LessonCluster(LessonSetup setup, LessonRunOverrides overrides, List<VisitorAction> compared) {
         this.overrides = overrides;
         SimClusterSpec spec = overrides.applyTo(setup.spec());
         key = Key.utf8(setup.key());
@@ -110,12 +119,13 @@ public class LessonCluster {
         cluster.nodes.forEach(SimNode::joinAll);
         cluster.nodes.forEach(SimNode::boot);
         cluster.loop.runFor(WARM_UP_MILLIS);
+        if (overrides.without().contains(OptionalStoreFeature.SYNC)) {
+            cluster.loop.runFor(AFTER_SYNC_MILLIS);
+        }
         writeOtherKeys(setup.otherKeys());
         recorder =
                 new SimClusterRecorder(
-                        cluster,
-                        VisitorActionRunner.keys(List.of(key), overrides.actions()),
-                        setup.topics());
+                        cluster, VisitorActionRunner.keys(List.of(key), compared), setup.topics());
         switch (setup.detail()) {
             case LOG -> recorder.showLog(order.getFirst());
             case TIMESTAMPS -> recorder.showTimestamps();
@@ -288,7 +298,8 @@ public class LessonCluster {
     }
 
     private LessonClient clientNamed(String name) {
-        return clients.computeIfAbsent(name, _ -> new LessonClient(name, cluster, recorder, key));
+        return clients.computeIfAbsent(
+                name, _ -> new LessonClient(name, cluster, recorder, key, /* ofVisitor= */ false));
     }
 
     /** Writes a value, and waits until all messages about it have arrived. */

@@ -19,7 +19,7 @@ public final class LessonRun {
 
     /**
      * Runs a lesson. If a visitor has changed it, the unchanged lesson is run too, so that the
-     * steps can say what differs.
+     * steps can show what differs.
      *
      * @param settings the values of the sliders; those that the lesson does not have are ignored
      * @param wantsTrial whether to run the lesson's {@link Lesson.Trial}, which has no sliders.
@@ -45,11 +45,12 @@ public final class LessonRun {
             LessonScript own = LessonScript.playOwn(setup, overrides);
             return new LessonRun(own, own.steps());
         }
-        LessonScript baseline = LessonScript.play(script, setup, usual, null);
+        LessonScript baseline = LessonScript.play(script, setup, usual, overrides.actions(), null);
         LessonScript run =
                 overrides.equals(usual)
                         ? baseline
-                        : LessonScript.play(script, setup, overrides, baseline);
+                        : LessonScript.play(
+                                script, setup, overrides, overrides.actions(), baseline);
         return new LessonRun(run, new LessonNarrator(run, baseline).narrate());
     }
 

@@ -70,8 +70,11 @@ public final class LessonScript extends LessonCluster {
     }
 
     private LessonScript(
-            LessonSetup setup, LessonRunOverrides overrides, @Nullable LessonScript baseline) {
-        super(setup, overrides);
+            LessonSetup setup,
+            LessonRunOverrides overrides,
+            List<VisitorAction> compared,
+            @Nullable LessonScript baseline) {
+        super(setup, overrides, compared);
         this.baseline = baseline;
         owners = facts.owners(0, 0);
         usualMarks =
@@ -81,25 +84,28 @@ public final class LessonScript extends LessonCluster {
     /**
      * Runs a script.
      *
+     * @param compared the actions of the visitor, even if this is the run without them
      * @param baseline the run without the visitor's changes; null if there are no changes
      */
     static LessonScript play(
             Consumer<LessonScript> script,
             LessonSetup setup,
             LessonRunOverrides overrides,
+            List<VisitorAction> compared,
             @Nullable LessonScript baseline) {
-        LessonScript run = new LessonScript(setup, overrides, baseline);
+        LessonScript run = new LessonScript(setup, overrides, compared, baseline);
         script.accept(run);
         run.endStep();
         if (baseline != null) {
             run.playAftermath();
+            baseline.runToEnd();
         }
         return run;
     }
 
     /** Runs only the visitor's actions, in one step. */
     static LessonScript playOwn(LessonSetup setup, LessonRunOverrides overrides) {
-        LessonScript run = new LessonScript(setup, overrides, null);
+        LessonScript run = new LessonScript(setup, overrides, overrides.actions(), null);
         if (!overrides.isEmpty()) {
             run.runToEnd();
         }
@@ -117,7 +123,7 @@ public final class LessonScript extends LessonCluster {
             LessonSetup setup,
             LessonRunOverrides overrides,
             String text) {
-        LessonScript run = play(script, setup, overrides, null);
+        LessonScript run = play(script, setup, overrides, overrides.actions(), null);
         SimClusterRecorder recorder = run.recorder;
         List<Integer> ends = new ArrayList<>();
         if (!overrides.actions().isEmpty()) {
@@ -157,6 +163,11 @@ public final class LessonScript extends LessonCluster {
     /** Lets the text of the current step rely on everything that the previous text relies on. */
     void recallPreviousStep() {
         draft().earlier.addAll(scriptedSteps().getLast().claims());
+    }
+
+    /** Like {@link #recallPreviousStep}, for the step of the script with this index. */
+    void recallStep(int index) {
+        draft().earlier.addAll(scriptedSteps().get(index).claims());
     }
 
     /** Like {@link #expect}, for facts that hold before the current step. */
@@ -261,7 +272,7 @@ public final class LessonScript extends LessonCluster {
                         draft.solution,
                         race,
                         "",
-                        "",
+                        List.of(),
                         0);
         steps.add(new PlayedStep(draft.kind, step, claims, draft.premises));
     }
@@ -318,8 +329,17 @@ public final class LessonScript extends LessonCluster {
         endUnscripted(Kind.AFTERMATH);
     }
 
+    /** Returns a text such as "n1, n2 and n3". */
+    String names(List<Integer> nodes) {
+        List<String> names = nodes.stream().map(facts::nodeName).toList();
+        int last = names.size() - 1;
+        return last < 1
+                ? String.join("", names)
+                : String.join(", ", names.subList(0, last)) + " and " + names.getLast();
+    }
+
     private String fill(String text) {
-        let("owners", FactSentences.list(owners.nodes().stream().map(facts::nodeName).toList()));
+        let("owners", names(owners.nodes()));
         let("last", node(n()).id);
         let("n", n());
         let("r", r());

@@ -42,6 +42,9 @@ final class LogLesson {
     /** The time in which restarted nodes reach each other again. */
     private static final long REJOIN_MILLIS = 1_500;
 
+    /** The step in which the write of fish gets no answer, counted from 0. */
+    private static final int TORN_WRITE_STEP = 2;
+
     private LogLesson() {}
 
     private static void script(LessonScript script) {
@@ -52,10 +55,8 @@ final class LogLesson {
                 "A crash erases a node's memory. So {1} first appends the write of soup to a file,"
                     + " its write-ahead log. The record is not synced yet, and the client waits.");
         script.beginPut(1, "soup");
-        expectEnd(script, "soup", false, false)
-                .up(1)
-                .enabled(OptionalStoreFeature.SYNC, true)
-                .await();
+        expectEnd(script, "soup", false, false).up(1).await();
+        script.expect().enabled(OptionalStoreFeature.SYNC, true);
 
         script.step(
                 "{1} syncs: it waits until the disk really has the record. Only then does it note"
@@ -95,6 +96,37 @@ final class LogLesson {
                 .that(new Fact.Replayed(script.index(1), log(script).records().size(), true));
 
         takeSnapshot(script);
+        compareOutcomes(script);
+    }
+
+    private static void compareOutcomes(LessonScript script) {
+        script.step(
+                "A success means that the write is stored. A rejection means that it never will be:"
+                    + " {2} and {3} are down, so {1} rejects rice. The client can safely retry.");
+        script.kill(2);
+        script.kill(3);
+        script.wait3Seconds();
+        script.put(1, "rice", Outcome.REFUSAL);
+
+        script.step(
+                "No answer proves nothing: fish was lost, but tea is stored. A retry counts as a"
+                        + " new write, so a client may retry only if writing twice does no harm.");
+        script.recallStep(TORN_WRITE_STEP);
+        script.ask(
+                        "All nodes restart. Then the power fails during a write of tea, and the"
+                                + " client gets no answer. Can it conclude that tea is lost?",
+                        "No",
+                        "Yes",
+                        "No")
+                .up(1);
+        restartAll(script);
+        script.beginPut(1, "tea");
+        script.until().holds("tea", 1).await();
+        losePower(script);
+        script.settle();
+        script.expect().writeEnds(CLIENT, 1, "tea", Outcome.SILENCE);
+        restartAll(script);
+        script.get(1, "tea");
     }
 
     private static void takeSnapshot(LessonScript script) {
@@ -150,7 +182,7 @@ final class LogLesson {
         script.step(
                 "Now the nodes confirm a write at once, and sync their logs only once a second."
                         + " Soup is confirmed, although its record is not synced yet.");
-        script.run(500); // This is halfway between two syncs.
+        script.run(500); // This is about halfway between two syncs.
         script.put(1, "soup");
         expectEnd(script, "soup", false, false);
 
@@ -244,6 +276,6 @@ final class LogLesson {
     private static void restartAll(LessonScript script) {
         script.cluster.members().forEach(script.actions::start);
         script.run(REJOIN_MILLIS);
-        script.expect().up(1);
+        script.expect().up(1, 2, 3);
     }
 }

@@ -209,6 +209,43 @@ final class QuorumLessons {
                 .noHints()
                 .await();
         script.settle();
+        crashBeforeHandoff(script);
+    }
+
+    private static void crashBeforeHandoff(LessonScript script) {
+        script.step(
+                "Why must a hint be on disk? {2} and {3} are down again, so a write of cake needs"
+                        + " the fallbacks. After it has succeeded, both lose power before the"
+                        + " handoff.");
+        script.kill(2);
+        script.kill(3);
+        script.run(3_000);
+        script.put(1, "cake");
+        script.actions.losePower(script.node(4));
+        script.actions.losePower(script.node(5));
+        script.expect().down(4, 5).hint(4, 2, "cake").hint(5, 3, "cake").await();
+
+        script.step(
+                "{4} and {5} restart, and find the hints on their disks. Hints in memory would be"
+                    + " gone, and only {1} would have cake, although the client relies on W = {w}"
+                    + " copies.");
+        script.recallPreviousStep();
+        script.start(4);
+        script.start(5);
+        script.expect().hint(4, 2, "cake").hint(5, 3, "cake").holds("cake", 1).holds("fish", 2, 3);
+
+        script.step(
+                "{2} and {3} are back, and get cake from the hints that have survived the crash.");
+        script.recallPreviousStep();
+        script.start(2);
+        script.start(3);
+        script.expect()
+                .sends(4, MessagePurpose.HINT_DELIVERY)
+                .sends(5, MessagePurpose.HINT_DELIVERY)
+                .ownersHold("cake")
+                .noHints()
+                .await();
+        script.settle();
     }
 
     private static Expectation expectHints(LessonScript script) {

@@ -3,6 +3,7 @@ package dev.minidynamo.teaching.lessons;
 import dev.minidynamo.store.ring.RingShares;
 import dev.minidynamo.teaching.recording.Fact;
 import dev.minidynamo.teaching.recording.HeldValue;
+import dev.minidynamo.teaching.recording.MessagePurpose;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.simulator.OptionalStoreFeature;
 
@@ -106,9 +107,7 @@ final class RingLessons {
                                         + " neighbour would get it all."
                                 : "So {next} would get all the work of {1}. With more positions,"
                                         + " several nodes would share it."));
-        script.let(
-                "next",
-                FactSentences.list(next.nodes().stream().map(script.facts::nodeName).toList()));
+        script.let("next", script.names(next.nodes()));
         script.expect().that(next);
     }
 
@@ -189,18 +188,27 @@ final class RingLessons {
                     + " are.");
         showShareOfFifthNode(script, true);
         script.expect().enabled(OptionalStoreFeature.ANTI_ENTROPY, true);
-        script.expect().holds("soup", 5).await();
+
+        script.step(
+                "Clients are served while the data moves. A read asks {5} too early, so {5} fetches"
+                    + " soup before it replies. The client has its answer from the other owners.");
+        script.ask(
+                        "A read asks {5} for “lunch”, which it has not copied yet. What does {5}"
+                                + " do?",
+                        "Fetch it first", "Answer “nothing”", "Fetch it first")
+                .up(5)
+                .holds(HeldValue.NOTHING, 5);
+        script.expectBefore().holds(HeldValue.NOTHING, 5);
+        script.getUntilAnswered(5, "soup");
+        script.expect().up(1, 2).enabled(OptionalStoreFeature.ANTI_ENTROPY, true);
+        script.expect().sends(5, MessagePurpose.FETCH).holds("soup", 5).await();
+        script.run(1);
 
         script.step(
                 "{3} no longer owns “lunch”. It checks that all owners have a copy, and then"
                         + " deletes its own.");
         script.expect().holds("soup", 1, 2, 5).up(3).holds(HeldValue.NOTHING, 3).await();
         script.settle();
-
-        script.step(
-                "The nodes keep serving clients while the data moves. With the new ring, a read"
-                        + " returns soup.");
-        script.get(1, "soup");
     }
 
     private static void beginWithFourNodes(LessonScript script) {

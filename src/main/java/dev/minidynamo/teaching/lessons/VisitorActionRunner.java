@@ -141,7 +141,8 @@ final class VisitorActionRunner {
                         ClientObservations.UNNAMED,
                         cluster,
                         recorder,
-                        Key.utf8(visitorAction.word(2)));
+                        Key.utf8(visitorAction.word(2)),
+                        /* ofVisitor= */ true);
         clients.add(client);
         boolean puts = visitorAction.word(0).equals("put");
         String value = puts ? visitorAction.word(3) : "";

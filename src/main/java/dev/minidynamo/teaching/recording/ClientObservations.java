@@ -19,14 +19,35 @@ public record ClientObservations(List<Request> requests, List<Contradiction> con
      * @param answer the index of the answer among the same messages, or {@link Recording#NEVER}
      * @param client the name of the client, such as "Ann", or {@link #UNNAMED}
      * @param timestamp of a successful write; null unless the lesson is about timestamps
+     * @param rounds the reason for the answer; empty if no replica was involved, or it is unknown
      */
     public record Request(
-            int question, int answer, String client, Recording.@Nullable Timestamp timestamp) {
+            int question,
+            int answer,
+            String client,
+            Recording.@Nullable Timestamp timestamp,
+            List<Round> rounds) {
 
         public Request(int question, int answer) {
-            this(question, answer, UNNAMED, null);
+            this(question, answer, UNNAMED, null, List.of());
         }
     }
+
+    /**
+     * What the nodes had replied in one round of a request when the client got its answer.
+     *
+     * @param title empty if the request had only this round
+     * @param quorum the number of replies that had to count, such as "R = 2"; empty if unknown
+     */
+    public record Round(String title, String quorum, List<Reply> replies) {}
+
+    /**
+     * The reply of one node.
+     *
+     * @param node the name of the node and, for a fallback, of its owner, such as "n4 for n2"
+     * @param answer the name of the answer in the API, such as "ack"
+     */
+    public record Reply(String node, String answer, String meaning, boolean counted) {}
 
     /**
      * An answer that contradicts an earlier request: a single copy of the key could not have given

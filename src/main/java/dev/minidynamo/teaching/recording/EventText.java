@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** Words the facts of an event as lines for the list of events. */
-public final class EventText {
+final class EventText {
 
     private final RecordingBuilder recording;
 
@@ -30,19 +30,21 @@ public final class EventText {
     }
 
     /** Returns the line of a fact, or an empty text if other lines already say the same. */
-    private String of(Fact fact) {
+    String of(Fact fact) {
         return switch (fact) {
             case Fact.Transfer transfer -> of(transfer);
             case Fact.Remark remark -> remark.text();
             case Fact.RingUnchanged unchanged -> unchanged.reason();
             case Fact.Action action when action.verb() == Fact.Verb.SHOW_KEY ->
                     "the key " + recording.keys.get(action.subject()) + " is shown";
-            case Fact.Action action ->
-                    action.other() < 0
-                            ? name(action.subject()) + " " + verb(action.verb())
-                            : link(name(action.subject()), name(action.other()), action.verb());
+            case Fact.Action action -> subjectOf(action) + " " + verb(action.verb());
             case Fact.Condition state -> name(state.node()) + " is " + state.condition();
-            case Fact.Clock clock -> clock(name(clock.node()), clock.aheadMillis());
+            case Fact.Clock clock ->
+                    "the clock of "
+                            + name(clock.node())
+                            + " is "
+                            + clock.error()
+                            + (clock.aheadMillis() == 0 ? " again" : "");
             case Fact.Copy copy -> name(copy.node()) + " holds " + of(copy);
             case Fact.HiddenCopy copy -> name(copy.node()) + " holds " + of(copy);
             case Fact.Hint hint -> name(hint.node()) + of(hint);
@@ -54,9 +56,19 @@ public final class EventText {
                             + belief.liveness().name().toLowerCase(Locale.ROOT);
             case Fact.LogEnd end -> logEnd(name(end.node()), end);
             case Fact.Replayed start when start.records() >= 0 ->
-                    replayed(name(start.node()), start);
+                    name(start.node())
+                            + " has replayed "
+                            + MessageLabel.count(start.records(), "record")
+                            + (start.droppedTorn() ? ", and cut off a torn one" : "");
             default -> "";
         };
+    }
+
+    private String subjectOf(Fact.Action action) {
+        String node = name(action.subject());
+        return action.other() < 0
+                ? node
+                : "the link between " + node + " and " + name(action.other());
     }
 
     private String of(Fact.Transfer transfer) {
@@ -108,10 +120,8 @@ public final class EventText {
         return client.equals(ClientObservations.UNNAMED) ? "the client" : client;
     }
 
-    // ---- phrases that the sentences of lessons use too
-
     /** Returns what follows the name of a node or a link, such as "is killed". */
-    public static String verb(Fact.Verb verb) {
+    private static String verb(Fact.Verb verb) {
         return switch (verb) {
             case KILL -> "is killed";
             case START -> "is restarted";
@@ -130,23 +140,7 @@ public final class EventText {
         };
     }
 
-    public static String link(String node, String other, Fact.Verb verb) {
-        return "the link between " + node + " and " + other + " " + verb(verb);
-    }
-
-    public static String clock(String node, long aheadMillis) {
-        long size = Math.abs(aheadMillis);
-        String much =
-                size >= 3_000_000
-                        ? Math.round(size / 3_600_000.0) + " h"
-                        : size >= 60_000
-                                ? Math.round(size / 60_000.0) + " min"
-                                : size / 1_000.0 + " s";
-        String error = much + (aheadMillis > 0 ? " ahead" : " behind");
-        return "the clock of " + node + " is " + (aheadMillis == 0 ? "right again" : error);
-    }
-
-    public static String logEnd(String node, Fact.LogEnd end) {
+    private static String logEnd(String node, Fact.LogEnd end) {
         String log = "the log of " + node;
         if (end.torn()) {
             return log + " ends in a torn record";
@@ -160,12 +154,5 @@ public final class EventText {
                 + ", which is "
                 + (end.synced() ? "" : "not ")
                 + "synced";
-    }
-
-    public static String replayed(String node, Fact.Replayed start) {
-        return node
-                + " has replayed "
-                + MessageLabel.count(start.records(), "record")
-                + (start.droppedTorn() ? ", and cut off a torn one" : "");
     }
 }

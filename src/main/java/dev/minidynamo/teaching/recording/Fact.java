@@ -8,8 +8,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * Something that is true in a recording. Facts are compared as values, and become sentences only at
- * the end.
+ * Something that is true in a recording. Facts are compared as values.
  *
  * <p>Nodes, keys, versions and messages are given by their indexes in the recording. A fact that
  * names no key is about the first one.
@@ -34,7 +33,20 @@ public sealed interface Fact {
     /** The link between two nodes, of which {@code node} has the lower index. */
     record Link(int node, int other, boolean cut) implements State {}
 
-    record Clock(int node, long aheadMillis) implements State {}
+    record Clock(int node, long aheadMillis) implements State {
+
+        /** Returns a text such as "0.4 s ahead", or "right". */
+        public String error() {
+            long size = Math.abs(aheadMillis);
+            String much =
+                    size >= 3_000_000
+                            ? Math.round(size / 3_600_000.0) + " h"
+                            : size >= 60_000
+                                    ? Math.round(size / 60_000.0) + " min"
+                                    : size / 1_000.0 + " s";
+            return size == 0 ? "right" : much + (aheadMillis > 0 ? " ahead" : " behind");
+        }
+    }
 
     /** What a node thinks of a peer; null if it has no opinion, for example because it is down. */
     record Belief(int node, int peer, @Nullable Liveness liveness) implements State {}
@@ -127,15 +139,11 @@ public sealed interface Fact {
     }
 
     /**
-     * An answer with its reason.
+     * An answer, with what distinguishes it from equal ones.
      *
-     * @param nodes after a success, the nodes that have answered; after a failure, those that have
-     *     refused, or that the coordinator could not reach
-     * @param needed the number of nodes that the request has needed
-     * @param refusal the coordinator's own reason for a failure; empty if it gives none
+     * @param request the index of the request among {@link ClientObservations#requests}
      */
-    record ExplainedAnswer(Answer answer, List<Integer> nodes, int needed, String refusal)
-            implements Fact {}
+    record RequestEnd(Answer answer, int request, boolean byVisitor, long micros) implements Fact {}
 
     /** The time from a client's request until the coordinator sends the answer. */
     record Latency(long micros) implements Fact {}

@@ -5,9 +5,14 @@ package dev.minidynamo.teaching.recording;
  * breaks a promise.
  *
  * @param event the first event at which the result is visible, or {@link Recording#NEVER}
- * @param text a description of the result in one or more sentences; empty if there is no result
+ * @param text a description of the result in one or more sentences. Without a result, the part of a
+ *     puzzle's goal that is not met; otherwise empty
  */
 public record PuzzleOrRuleVerdict(int event, String text) {
 
     public static final PuzzleOrRuleVerdict NONE = new PuzzleOrRuleVerdict(Recording.NEVER, "");
+
+    public static PuzzleOrRuleVerdict unmet(String part) {
+        return new PuzzleOrRuleVerdict(Recording.NEVER, part);
+    }
 }

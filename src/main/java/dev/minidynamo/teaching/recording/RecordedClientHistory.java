@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 public final class RecordedClientHistory {
 
     private final List<String> nodes;
-    private final Recording.Quorums quorums;
+    final Recording.Quorums quorums;
     private final boolean synced;
     private final List<Request> requests = new ArrayList<>();
     private final LinearizabilityChecker all = new LinearizabilityChecker();
@@ -44,13 +44,14 @@ public final class RecordedClientHistory {
 
         public final int node;
         final String client;
-        private final int index = requests.size();
-        private final Key key;
+        public final int index = requests.size();
+        final Key key;
         private final MessageLabel requestLabel;
-        private final int question;
+        final int question;
         private final long began = ++moment;
         private int answer = Recording.NEVER;
         private MessageLabel answerLabel = MessageLabel.SILENCE;
+        private List<ClientObservations.Round> rounds = List.of();
         private long ended;
         private boolean acceptsOneCopy;
 
@@ -128,7 +129,12 @@ public final class RecordedClientHistory {
         mayBeForgotten.add(key);
     }
 
-    public void onAnswer(Request request, RecordedClientResult answer, int message) {
+    public void onAnswer(
+            Request request,
+            RecordedClientResult answer,
+            int message,
+            List<ClientObservations.Round> rounds) {
+        request.rounds = rounds;
         request.ended = ++moment;
         request.answer = message;
         request.answerLabel = answer.words();
@@ -192,7 +198,8 @@ public final class RecordedClientHistory {
                                         request.client,
                                         request.written == null
                                                 ? null
-                                                : timestampOf.apply(request.written)))
+                                                : timestampOf.apply(request.written),
+                                        request.rounds))
                         .toList(),
                 found.values().stream().map(this::describe).toList());
     }

@@ -1,6 +1,9 @@
 package dev.minidynamo.teaching.recording;
 
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
+import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport;
+import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport.Round;
+import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport.Step;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
@@ -9,6 +12,7 @@ import dev.minidynamo.store.model.Version;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -18,17 +22,22 @@ import java.util.List;
  *     succeeded, and the key has at most one value
  * @param version the version that was written or read, or null if there is none
  * @param waitedMicros how long other writers have delayed a conditional write
+ * @param report what the replicas had answered; null if there is no answer, or if a node of an
+ *     earlier release has noted it
+ * @param needed the quorum of a request that was rejected before its first round; otherwise 0
  */
 public record RecordedClientResult(
         MessageLabel words,
         boolean known,
         @Nullable Version version,
         boolean strict,
-        long waitedMicros) {
+        long waitedMicros,
+        @Nullable ReplicaAnswersReport report,
+        int needed) {
 
     public RecordedClientResult(
             MessageLabel words, boolean known, @Nullable Version version, boolean strict) {
-        this(words, known, version, strict, 0);
+        this(words, known, version, strict, 0, null, 0);
     }
 
     public static final RecordedClientResult SILENCE = unknown(MessageLabel.SILENCE);
@@ -42,16 +51,33 @@ public record RecordedClientResult(
     }
 
     public static RecordedClientResult of(WriteOutcome outcome) {
-        RecordedClientResult result = withoutWait(outcome);
-        return new RecordedClientResult(
-                result.words,
-                result.known,
-                result.version,
-                result.strict,
-                outcome.rounds().waitedMicros());
+        return answerOf(outcome)
+                .with(
+                        outcome.rounds(),
+                        outcome instanceof WriteOutcome.Rejected r ? r.needed() : 0);
     }
 
-    private static RecordedClientResult withoutWait(WriteOutcome outcome) {
+    private RecordedClientResult with(ReplicaAnswersReport all, int quorum) {
+        ReplicaAnswersReport kept = all.steps().isEmpty() ? all : decidingSteps(all.steps());
+        return new RecordedClientResult(
+                words, known, version, strict, all.waitedMicros(), kept, quorum);
+    }
+
+    /** Keeps two rounds of a conditional write: the check of its condition, and the last one. */
+    private static ReplicaAnswersReport decidingSteps(List<Step> steps) {
+        List<Step> kept = new ArrayList<>(List.of(steps.getLast()));
+        for (Step step : steps.reversed()) {
+            if (step.subject() == null && !step.stores()) {
+                if (!kept.contains(step)) {
+                    kept.addFirst(step);
+                }
+                break;
+            }
+        }
+        return new ReplicaAnswersReport(true, Round.NONE, Round.NONE, kept, 0);
+    }
+
+    private static RecordedClientResult answerOf(WriteOutcome outcome) {
         return switch (outcome) {
             case WriteOutcome.Written done ->
                     new RecordedClientResult(
@@ -71,6 +97,10 @@ public record RecordedClientResult(
     }
 
     public static RecordedClientResult of(Key key, ReadOutcome outcome) {
+        return answerOf(key, outcome).with(outcome.rounds(), 0);
+    }
+
+    private static RecordedClientResult answerOf(Key key, ReadOutcome outcome) {
         return switch (outcome) {
             case ReadOutcome.Value(var cell, var rounds) ->
                     new RecordedClientResult(

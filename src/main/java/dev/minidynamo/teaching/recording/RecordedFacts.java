@@ -6,8 +6,6 @@ import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.ring.RingShares;
 import dev.minidynamo.teaching.simulator.OptionalStoreFeature;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -88,10 +86,12 @@ public final class RecordedFacts {
     public List<Fact.State> picture(int event, int key) {
         List<Fact.State> facts = new ArrayList<>();
         facts.add(owners(event, key));
+        facts.add(compared(event));
         for (int node = 0; node < recording.nodes.size(); node++) {
             NodeStateFacts state = of(event, node);
             facts.addAll(List.of(member(event, node), state.condition(), state.clock()));
-            facts.addAll(List.of(state.copy(key), state.replayed(), state.logEnd()));
+            facts.addAll(
+                    List.of(state.copy(key), state.replayed(), state.logEnd(), state.logSize()));
             for (int other = 0; other < recording.nodes.size(); other++) {
                 facts.addAll(List.of(state.hint(key, other), state.belief(other)));
                 if (node < other) {
@@ -102,49 +102,21 @@ public final class RecordedFacts {
         return facts;
     }
 
+    /** Returns the line of an action or a remark in the list of events. */
+    public String lineOf(Fact fact) {
+        return new EventText(recording).of(fact);
+    }
+
+    public int nodeCount() {
+        return recording.nodes.size();
+    }
+
     public String nodeName(int node) {
         return recording.nodes.get(node);
     }
 
     public String keyName(int key) {
         return recording.keys.get(key).toString();
-    }
-
-    /** Whether a write from another node is on its way to a node at an event. */
-    public boolean isWriteUnderWay(int node, int event) {
-        return recording.messages.stream()
-                .anyMatch(message ->
-                        message.to() == node
-                                && message.from() != Recording.CLIENT
-                                && message.sent() <= event
-                                && message.arrived() > event
-                                && message.kind().equals(MessageLabel.WRITE));
-    }
-
-    /** Returns the last message of a range that has brought a copy to its node, or null. */
-    public Recording.@Nullable Message deliveryOf(Fact.Copy copy, int from, int to) {
-        for (Recording.Message message : recording.messages.reversed()) {
-            int arrived = message.arrived();
-            if (arrived > from
-                    && arrived <= to
-                    && message.to() == copy.node()
-                    && message.kind().equals(MessageLabel.WRITE)
-                    && message.label().equals(copy.value().label())
-                    && !actual(copy, arrived - 1).equals(copy)) {
-                return message;
-            }
-        }
-        return null;
-    }
-
-    /** Whether {@code holder} has a version of a key that {@code node} has not seen. */
-    public boolean hasNewerCopy(int holder, int node, int key, int event) {
-        return recording.versions.isNewsTo(
-                of(event, holder).state().copyOf(key), of(event, node).state().copyOf(key));
-    }
-
-    public RecordedCondition condition(int event, int node) {
-        return of(event, node).state().condition();
     }
 
     private NodeStateFacts of(int event, int node) {

@@ -58,6 +58,7 @@ public final class RecordedVersionTable {
     private final List<Copy> copies = new ArrayList<>();
     private final Map<Copy, Integer> numbers = new HashMap<>();
     private final Map<Version, Cell> cells = new HashMap<>();
+    private final Map<Version, Cell.Live> siblingValues = new HashMap<>();
     private final Map<Version, Key> keys = new HashMap<>();
 
     /**
@@ -162,6 +163,9 @@ public final class RecordedVersionTable {
 
     public void learn(Cell cell) {
         cells.put(cell.version(), cell);
+        if (cell instanceof Siblings siblings) {
+            siblings.values().forEach(value -> siblingValues.put(value.version(), value));
+        }
     }
 
     /**
@@ -190,6 +194,23 @@ public final class RecordedVersionTable {
         return cell == null ? HeldValue.of("?") : valueOf(cell);
     }
 
+    /**
+     * Returns the content of a copy that a replica has reported, or null if it is unknown.
+     *
+     * @param siblings the versions of its values; null if the key keeps no siblings
+     */
+    @Nullable HeldValue valueOf(Version version, @Nullable List<Version> siblings) {
+        if (siblings == null) {
+            Cell cell = cells.get(version);
+            return cell == null ? null : valueOf(cell);
+        }
+        List<Cell.Live> values = siblings.stream().map(siblingValues::get).toList();
+        if (values.contains(null)) {
+            return null;
+        }
+        return values.isEmpty() ? HeldValue.TOMBSTONE : valueOf(values);
+    }
+
     public static HeldValue valueOf(Cell cell) {
         return switch (cell) {
             case Cell.Live live -> valueOf(List.of(live));
@@ -200,13 +221,6 @@ public final class RecordedVersionTable {
 
     public static HeldValue valueOf(List<Cell.Live> values) {
         return new HeldValue(values.stream().map(RecordedVersionTable::label).toList(), false);
-    }
-
-    /** Whether a copy includes a write that another copy has not seen. Both may be nothing. */
-    boolean isNewsTo(int number, int other) {
-        return number != RecordedNodeState.NOTHING
-                && (other == RecordedNodeState.NOTHING
-                        || !copies.get(number).writes().allMatch(copies.get(other)::hasSeen));
     }
 
     /** Returns a writer's counter in the vector clock of a copy; 0 unless it has exactly one. */

@@ -161,6 +161,13 @@ public record Recording(
             int event, int asker, int peer, int level, List<String> mine, List<String> theirs) {}
 
     /**
+     * A row of the table that compares a changed step with the usual one.
+     *
+     * @param request the request whose answer is {@code changed}, or {@link #NEVER}
+     */
+    public record Difference(String subject, String usual, String changed, int request) {}
+
+    /**
      * One step of a lesson: a text, and the events that it describes.
      *
      * @param marks how much is marked on the ring: 0 for nothing, 1 for the key, 2 for the key and
@@ -172,8 +179,7 @@ public record Recording(
      *     the requests of this race instead of the ring. Empty if there is no race
      * @param usually what the step says in the unchanged lesson, if the viewer's changes of the
      *     lesson have made this wrong; otherwise empty
-     * @param differs what the viewer's changes have done in this step, if the text is still true
-     *     but does not say so; otherwise empty
+     * @param differences what the viewer's changes have done by the end of this step
      * @param key the key that the text is about; -1 if the viewer chooses the key
      */
     public record Step(
@@ -187,7 +193,7 @@ public record Recording(
             String solution,
             String race,
             String usually,
-            String differs,
+            List<Difference> differences,
             int key) {
 
         /** The value of {@code marks} that marks the key and all its owners. */
@@ -201,7 +207,7 @@ public record Recording(
         }
 
         public Step(String text, int from, int to, int marks) {
-            this(text, from, to, marks, false, "", List.of(), "", "", "", "", -1);
+            this(text, from, to, marks, false, "", List.of(), "", "", "", List.of(), -1);
         }
     }
 }

@@ -39,6 +39,9 @@ public final class RecordingBuilder {
     /** The names of the clients that send or get messages, by the index of the message. */
     final Map<Integer, String> clients = new HashMap<>();
 
+    /** False if the nodes are known to confirm a write before they sync it. */
+    boolean syncsBeforeAck = true;
+
     private final Map<RecordedNodeState, Integer> stateNumbers = new HashMap<>();
     private final BooleanSupplier continuesLastEvent;
     private final List<Fact> pending = new ArrayList<>();

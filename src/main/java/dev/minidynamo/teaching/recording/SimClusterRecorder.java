@@ -5,11 +5,11 @@ import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.simulator.OptionalStoreFeature;
 import dev.minidynamo.teaching.simulator.SimClock;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimClusterListener;
-import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNetwork;
 import dev.minidynamo.teaching.simulator.SimNode;
 
@@ -72,6 +72,7 @@ public class SimClusterRecorder implements SimClusterListener {
                         keys,
                         versions,
                         () -> cluster.loop.nowNanos() == lastNanos);
+        builder.syncsBeforeAck = cluster.spec.sync() instanceof SyncMode.Always;
         this.trees = new MerkleWalkRecorder(clientKeys, versions, builder.comparisons);
         for (SimNode node : cluster.nodes) {
             boolean beliefs = topics.contains(LessonMessageTopic.HEARTBEATS);
@@ -175,7 +176,13 @@ public class SimClusterRecorder implements SimClusterListener {
         int message = builder.send(request.node, Recording.CLIENT, answer.words());
         builder.clients.put(message, request.client);
         underWay.put(message, arrives);
-        clientHistory.onAnswer(request, answer, message);
+        AnswerExplainer explainer =
+                new AnswerExplainer(
+                        builder,
+                        clientHistory.quorums,
+                        request.question,
+                        node -> stateReaders.get(builder.indexOf(node)).whyBehind(request.key));
+        clientHistory.onAnswer(request, answer, message, explainer.explain(answer));
         // This empty task makes the caller run sample() at the time of arrival.
         cluster.loop.at(arrives, () -> {});
     }
@@ -272,10 +279,7 @@ public class SimClusterRecorder implements SimClusterListener {
     }
 
     public Recording recording(List<Recording.Step> steps) {
-        SimClusterSpec spec = cluster.spec;
         return builder.build(
-                new Recording.Quorums(spec.n(), spec.r(), spec.w(), spec.vnodes()),
-                steps,
-                clientHistory.clientView(versions::timestampOf));
+                clientHistory.quorums, steps, clientHistory.clientView(versions::timestampOf));
     }
 }

@@ -191,6 +191,25 @@ final class SimNodeStateReader {
         return new RecordedLog.Start(records - replayed, replayed, torn);
     }
 
+    /** Returns why the node may not answer reads of a key now, or null if it may. */
+    @Nullable String whyBehind(Key key) {
+        Node running = node.opened();
+        if (running == null) {
+            return null;
+        }
+        String compare = ", and must first compare its copy with the other owners";
+        return switch (running.catchUp().readEligibility(key)) {
+            case UNCHECKED, CUT_OFF ->
+                    "it has just started, and waits for all its peers to confirm that it has lost"
+                            + " no data";
+            case BLANK -> "it has started with an empty disk" + compare;
+            case AWAY -> "its data may be outdated" + compare;
+            case DAMAGED -> "its log is damaged" + compare;
+            case NOT_COMPARED -> "it must first fetch this key from other owners";
+            default -> null;
+        };
+    }
+
     private RecordedCondition condition() {
         if (node.process().ended()) {
             return RecordedCondition.DOWN;

@@ -3,6 +3,7 @@ package dev.minidynamo.teaching.replay;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.teaching.recording.AnswerExplainer;
 import dev.minidynamo.teaching.recording.ClientObservations;
 import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.recording.RecordedClientHistory;
@@ -47,6 +48,7 @@ final class ReplayRequestTracker {
         private final int question;
         private final long began;
         private long ended;
+        private List<ClientObservations.Round> rounds = List.of();
         private int flight = Recording.NEVER;
         private @Nullable RecordedClientResult answer;
         private RecordedClientHistory.@Nullable Request noted;
@@ -100,6 +102,9 @@ final class ReplayRequestTracker {
         }
         request.ended = timed.micros();
         request.answer = response.answer();
+        request.rounds =
+                new AnswerExplainer(builder, quorums(ring.members()), request.question, _ -> null)
+                        .explain(response.answer());
         request.flight = builder.send(request.node, Recording.CLIENT, response.answer().words());
         return request.flight;
     }
@@ -132,7 +137,7 @@ final class ReplayRequestTracker {
             RecordedClientResult judged =
                     new RecordedClientResult(
                             answer.words(), known, answer.version(), answer.strict());
-            clientHistory.onAnswer(request.noted, judged, request.flight);
+            clientHistory.onAnswer(request.noted, judged, request.flight, request.rounds);
         }
     }
 }

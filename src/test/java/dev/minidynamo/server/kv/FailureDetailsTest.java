@@ -55,6 +55,8 @@ class FailureDetailsTest {
                         null,
                         ReplicaAnswer.Kind.REFUSED,
                         null,
+                        null,
+                        false,
                         0,
                         new Reply.Refused(reason, detail),
                         reason + ": " + detail);

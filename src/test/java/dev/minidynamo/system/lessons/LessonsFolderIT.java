@@ -246,6 +246,9 @@ class LessonsFolderIT {
                     .isVisible(new LocatorAssertions.IsVisibleOptions().setTimeout(300_000));
             seen(page.locator("#own-home")).hasText("TombstonePurgeRule");
             assertThat(violations(page)).isEmpty();
+            page.reload();
+            seen(page.locator("#ruling")).containsText("Solved");
+            seen(page.locator("#mistake")).isHidden();
             assertThat(chromium.foreignRequests()).allMatch(address -> address.startsWith("blob:"));
         }
     }

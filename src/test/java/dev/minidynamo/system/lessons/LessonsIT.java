@@ -239,6 +239,8 @@ class LessonsIT {
             page.locator("#next").click();
         }
         seen(page.locator(".chip-copy").first()).isVisible();
+        page.locator("#told button").first().dispatchEvent("click");
+        seen(page.locator("#why")).containsText("does not include the replies");
     }
 
     @ParameterizedTest
@@ -311,9 +313,90 @@ class LessonsIT {
         Page page = open("?lesson=sloppy-quorum&step=4");
         seen(page.locator(".hint")).hasCount(2);
         act(page, "n2", "wipe");
-        seen(page.locator("#sentence")).containsText("n2 loses its disk, and with it its hint");
+        seen(page.locator("#differences")).containsText("n2 loses its disk");
         seen(page.locator(".hint")).hasCount(1);
         seen(page.locator(".node[data-node=n2] .word")).hasText("disk lost");
+    }
+
+    @Test
+    void aChangedStepShowsItsDifferencesAndTheReasonForItsAnswer() {
+        Page page = open("?lesson=log&step=3&do=3.411ms:cut:n3:n1");
+
+        seen(page.locator("#differences tbody tr")
+                        .filter(new Locator.FilterOptions().setHasText("The read")))
+                .containsText(Pattern.compile("soup.*rejected"));
+        seen(page.locator("#why")).containsText("Counted: 1. Needed: R = 2.");
+        seen(page.locator("#why")).containsText("it has just started");
+        seen(page.locator("#usually")).containsText("n3 restarts and replays its log");
+        assertThat(violations(page)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "lesson=quorums&step=3, .client[data-request], had fish",
+        "lesson=last-seat&step=6, .lane[data-client=Bob] [data-outcome=no], to check the condition",
+        "puzzle=old, #told button, Needed: W = 2"
+    })
+    void aRequestShowsItsReasonWhenItIsPressed(String address, String request, String reason) {
+        Page page = open("?" + address);
+        seen(page.locator(request)).isVisible();
+        seen(page.locator("#why")).isHidden();
+
+        page.locator(request).press("Enter");
+
+        seen(page.locator("#why")).containsText(reason);
+    }
+
+    @Test
+    void neitherTheEventsNorTheFramesAnswerAQuestion() {
+        Page page = open("?lesson=shopping-cart&without=SIBLINGS&trial=on&step=3");
+        seen(page.locator("#log[open]")).containsText("appear after your guess");
+        seen(page.locator("#log button")).hasCount(0);
+        seen(page.locator(".chip-copy[data-old] rect")).hasCSS("stroke", "none");
+
+        page.locator("#guess button").first().click();
+
+        seen(page.locator("#log")).containsText("holds cart/ann = bread");
+    }
+
+    @Test
+    void backWhileTheServerIsSlowReturnsToTheStepThatWasLeft() {
+        Page page = open("?lesson=keys&step=9");
+        seen(page.locator("#count")).hasText("10 of 10");
+        List<Route> held = new ArrayList<>();
+        page.route(Pattern.compile("/recording[?]"), held::add);
+
+        page.locator("#trial button").click();
+        page.waitForCondition(() -> held.size() == 1);
+        page.evaluate("history.back()");
+        page.waitForCondition(() -> held.size() == 2);
+        page.waitForResponse("**trial=on*", () -> held.getFirst().resume());
+        held.getLast().resume();
+
+        seen(page.locator("#event")).not().hasText("Recomputing…");
+        seen(page.locator("#count")).hasText("10 of 10");
+        assertThat(page.url()).contains("lesson=keys&step=9").doesNotContain("trial");
+    }
+
+    @Test
+    void onASmallPhoneTheVerdictAndTheStartOfATrialAreInView() {
+        Page page = open("?lesson=log&step=9");
+        page.setViewportSize(360, 640);
+        page.locator("#guess button").first().click();
+        BoundingBox verdict = page.locator("#guess").boundingBox();
+        assertThat(verdict.y + verdict.height)
+                .isLessThanOrEqualTo(page.locator(".turn").boundingBox().y);
+        Object smallest =
+                page.evaluate(
+                        "Math.min(...[...stage.querySelectorAll('text')].map(text =>"
+                                + " parseFloat(getComputedStyle(text).fontSize) *"
+                                + " text.getScreenCTM().a))");
+        assertThat(((Number) smallest).doubleValue()).isGreaterThan(10);
+
+        page.locator("#trial button").click();
+
+        seen(page.locator("#count")).hasText("1 of 5");
+        assertThat(page.locator("#stage").boundingBox().y).isGreaterThan(-1);
     }
 
     @Test
@@ -426,7 +509,7 @@ class LessonsIT {
         page.keyboard().press("ArrowRight"); // which shows what was asked
         seen(page.locator("#next")).isDisabled();
         page.keyboard().press("ArrowRight");
-        seen(page.locator("#count")).hasText("1 of 7");
+        seen(page.locator("#count")).hasText("1 of 10");
         assertThat(page.url()).contains("lesson=sloppy-quorum");
     }
 
@@ -591,13 +674,16 @@ class LessonsIT {
         Locator result = page.locator("#result");
         seen(result).containsText("You have 3 acts.");
         act(page, "n3", "kill");
-        seen(result).hasText("Not yet. You have 2 acts left.");
+        seen(result).hasText("Not yet. No client has written after soup. You have 2 acts left.");
+        page.getByText("Hint", new Page.GetByTextOptions().setExact(true)).click();
+        seen(page.locator("#help details p")).isVisible();
+        seen(page.locator("#help a")).hasText("Lesson: Two Merkle trees");
         act(page, "n1", "put");
-        seen(result).hasText("Not yet. You have 1 act left.");
+        seen(result).containsText("has not got it later. You have 1 act left.");
         act(page, "n2", "kill");
-        seen(result).containsText("you have no acts left");
+        seen(result).containsText("You have no acts left");
         page.locator("#pins button").last().click();
-        seen(result).hasText("Not yet. You have 1 act left.");
+        seen(result).containsText("has not got it later. You have 1 act left.");
         act(page, "n3", "start");
         seen(result).hasText("Solved. n3 missed pizza, and has it now.");
         seen(page.locator("#moral")).containsText("hash trees");
@@ -608,7 +694,7 @@ class LessonsIT {
 
     @Test
     void aLessonEndsWithThePartThatItIsAboutAndShowsWhatGoesWrongWithoutIt() {
-        Page page = open("?lesson=sloppy-quorum&step=6");
+        Page page = open("?lesson=sloppy-quorum&step=9");
         page.locator("#trial button").click();
         seen(page.locator("#trying")).containsText("keep no hints");
         seen(page.locator("#pins")).containsText("Hints");

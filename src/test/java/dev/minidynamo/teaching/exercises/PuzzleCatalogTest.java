@@ -45,7 +45,8 @@ class PuzzleCatalogTest {
         String done = "";
         for (String act : acts.split(" ")) {
             Recording before = play(puzzle, done);
-            assertThat(before.finding()).isEqualTo(PuzzleOrRuleVerdict.NONE);
+            assertThat(before.finding().event()).isEqualTo(Recording.NEVER);
+            assertThat(before.finding().text()).isNotEmpty();
             done += before.events().getLast().micros() / 1_000.0 + "ms:" + act + ",";
         }
         assertThat(play(puzzle, done).finding().text()).contains(found);
@@ -54,7 +55,19 @@ class PuzzleCatalogTest {
     @Test
     void twoWritesThroughOneNodeDoNotHideFromEachOther() {
         String atOnce = "3000ms:put:n1:lunch:fish,3000ms:put:n1:lunch:cake";
-        assertThat(play("one-left", atOnce).finding()).isEqualTo(PuzzleOrRuleVerdict.NONE);
+        assertThat(play("one-left", atOnce).finding())
+                .isEqualTo(PuzzleOrRuleVerdict.unmet("Both writes went through the same node."));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "back, '9ms:delete:n1:lunch,20ms:kill:n3,30ms:start:n3', The delete has reached every node",
+        "back, '9ms:kill:n3,20ms:delete:n1:lunch', A node still has soup",
+        "refused, 9ms:put:n1:lunch:fish, Every write has succeeded",
+        "caught-up, '9ms:kill:n3,20ms:put:n1:lunch:fish', has not got it later"
+    })
+    void aFailedAttemptSaysWhichPartOfTheGoalIsNotMet(String puzzle, String acts, String part) {
+        assertThat(play(puzzle, acts).finding().text()).contains(part);
     }
 
     @Test

@@ -4,7 +4,6 @@ import dev.minidynamo.teaching.recording.ClientObservations;
 import dev.minidynamo.teaching.recording.Fact;
 import dev.minidynamo.teaching.recording.HeldValue;
 import dev.minidynamo.teaching.recording.MessageLabel;
-import dev.minidynamo.teaching.recording.RecordedCondition;
 import dev.minidynamo.teaching.recording.RecordedLog;
 import dev.minidynamo.teaching.recording.RecordedNodeState;
 import dev.minidynamo.teaching.recording.Recording;
@@ -16,7 +15,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -73,10 +71,10 @@ record ClaimChecker(Recording recording, Set<OptionalStoreFeature> disabled, int
                 yield start.replayed() == fact.records()
                         && start.tornBytes() > 0 == fact.droppedTorn();
             }
-            case Fact.Action fact -> hasEffect(fact);
+            case Fact.Action fact ->
+                    fact.verb() == Fact.Verb.JOIN
+                            && !ring(from).orders().getFirst().contains(fact.subject());
             case Fact.Answer fact -> requests(fact).findAny().isPresent();
-            case Fact.ExplainedAnswer fact ->
-                    requests(fact.answer()).anyMatch(request -> isReason(fact, request));
             case Fact.Latency fact ->
                     answered()
                             .anyMatch(request ->
@@ -91,20 +89,17 @@ record ClaimChecker(Recording recording, Set<OptionalStoreFeature> disabled, int
                                     isWithin(message.sent())
                                             && message.from() == fact.node()
                                             && message.purpose() == fact.purpose());
-            case Fact.RingUnchanged fact ->
-                    sometime(
-                            event -> recording.events().get(event).texts().contains(fact.reason()));
-            case Fact.HiddenCopy _, Fact.Transfer _, Fact.Remark _ ->
+            case Fact.HiddenCopy _,
+                    Fact.Transfer _,
+                    Fact.Remark _,
+                    Fact.RingUnchanged _,
+                    Fact.RequestEnd _ ->
                     false; // No text relies on these.
         };
     }
 
     private boolean isWithin(int event) {
         return event > from && event <= to;
-    }
-
-    private boolean sometime(IntPredicate holds) {
-        return IntStream.rangeClosed(from + 1, to).anyMatch(holds);
     }
 
     private long micros(int event) {
@@ -166,23 +161,6 @@ record ClaimChecker(Recording recording, Set<OptionalStoreFeature> disabled, int
         return last.equals(fact.value())
                 && (log.synced() == log.records().size()) == fact.synced()
                 && log.tornBytes() > 0 == fact.torn();
-    }
-
-    private boolean hasEffect(Fact.Action action) {
-        int node = action.subject();
-        return switch (action.verb()) {
-            case KILL, LOSE_POWER -> state(node).condition() == RecordedCondition.DOWN;
-            case START, RESUME -> state(node).condition() == RecordedCondition.UP;
-            case PAUSE -> state(node).condition() == RecordedCondition.PAUSED;
-            case WIPE ->
-                    sometime(event ->
-                            state(event, node).hints().isEmpty()
-                                    && state(event, node).copyOf(0) == RecordedNodeState.NOTHING);
-            case JOIN -> !ring(from).orders().getFirst().contains(node);
-            case LEAVE -> ring(from).orders().getFirst().contains(node);
-            case SLOW -> true; // The picture does not show the delay of a link.
-            case CUT, MEND, SKEW_CLOCK, CORRECT_CLOCK, SHOW_KEY -> false; // Texts state the effect.
-        };
     }
 
     // ---- the ring and the trees
@@ -279,58 +257,6 @@ record ClaimChecker(Recording recording, Set<OptionalStoreFeature> disabled, int
                                 && question(request).kind().equals(asked))
                 .filter(request -> !fact.write() || question(request).label().equals(written))
                 .filter(request -> answer(request).label().equals(label));
-    }
-
-    /** Whether the named nodes have really answered, or have really been missing. */
-    private boolean isReason(Fact.ExplainedAnswer fact, ClientObservations.Request request) {
-        int coordinator = fact.answer().node();
-        boolean showsReplies =
-                recording.messages().stream()
-                        .anyMatch(message ->
-                                message.from() >= 0
-                                        && message.to() >= 0
-                                        && message.kind().equals(MessageLabel.WRITE));
-        return switch (fact.answer().outcome()) {
-            case SUCCESS ->
-                    !fact.nodes().isEmpty()
-                            && fact.nodes().stream()
-                                    .allMatch(node ->
-                                            node == coordinator
-                                                    || !showsReplies
-                                                    || hasReplied(node, request));
-            case REFUSAL, UNCERTAIN ->
-                    !fact.refusal().isEmpty()
-                            || (!fact.nodes().isEmpty()
-                                    && fact.nodes().stream()
-                                            .noneMatch(node -> hasAgreedToAll(node, request)));
-            case CONDITION_FAILED, SILENCE -> true;
-        };
-    }
-
-    private boolean hasReplied(int node, ClientObservations.Request request) {
-        return agreements(node, request) > 0;
-    }
-
-    private boolean hasAgreedToAll(int node, ClientObservations.Request request) {
-        long asked =
-                recording.messages().stream()
-                        .filter(message ->
-                                message.from() == question(request).to() && message.to() == node)
-                        .filter(message ->
-                                message.sent() >= question(request).arrived()
-                                        && message.sent() <= answer(request).sent())
-                        .count();
-        return asked > 0 && agreements(node, request) >= asked;
-    }
-
-    private long agreements(int node, ClientObservations.Request request) {
-        return recording.messages().stream()
-                .filter(reply -> reply.from() == node && reply.to() == question(request).to())
-                .filter(reply -> reply.kind().equals(MessageLabel.YES))
-                .filter(reply ->
-                        reply.arrived() >= question(request).arrived()
-                                && reply.arrived() <= answer(request).sent())
-                .count();
     }
 
     /** Returns the shown timestamp of the last write of a value or, if none is shown, its rank. */

@@ -3,8 +3,11 @@ package dev.minidynamo.teaching.lessons;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.teaching.lessons.PlayedStep.Kind;
+import dev.minidynamo.teaching.recording.ClientObservations;
 import dev.minidynamo.teaching.recording.Fact;
 import dev.minidynamo.teaching.recording.HeldValue;
+import dev.minidynamo.teaching.recording.MessageLabel;
+import dev.minidynamo.teaching.recording.RecordedNodeState;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.simulator.OptionalStoreFeature;
 
@@ -54,7 +57,7 @@ class LessonFactsTest {
                     "key:dinner,put:A:dinner:rice");
 
     private static final List<String> DISHES =
-            List.of("soup", "fish", "cake", "pie", "pizza", "milk", "bread", "rice");
+            List.of("soup", "fish", "cake", "pie", "pizza", "milk", "bread", "rice", "tea");
 
     /** The longest text that leaves the page room for everything else. */
     private static final int MAX_WRITTEN_LENGTH = 170;
@@ -137,6 +140,7 @@ class LessonFactsTest {
                                 variant.trial ? lesson.trial().script() : lesson.script(),
                                 lesson.setup().with(variant.sliders),
                                 usual,
+                                List.of(),
                                 null)
                         .steps();
         LessonRun run = variant.run("", variant.disabled());
@@ -238,6 +242,7 @@ class LessonFactsTest {
         Recording recording = run.recording();
 
         assertThatClaimsHold(run.steps(), recording, disabled, address);
+        assertThatReasonsFitTheAnswers(recording, address);
         int from = 0;
         for (PlayedStep played : run.steps()) {
             Recording.Step step = played.step();
@@ -249,8 +254,11 @@ class LessonFactsTest {
                     .doesNotContain("{", "null")
                     .hasSizeLessThan(400);
             if (played.kind() == Kind.REPLACED || played.kind() == Kind.VISITOR) {
-                assertThat(played.claims()).as("%s: %s", address, step.text()).isNotEmpty();
+                assertThat(step.differences().isEmpty())
+                        .as("%s: %s", address, step)
+                        .isEqualTo(step.text().contains("ends as it does"));
             }
+            assertThatTableShowsTheRecording(step, recording, address);
             if (step.trees()) {
                 assertThat(recording.comparisons())
                         .as(address)
@@ -258,6 +266,68 @@ class LessonFactsTest {
             }
         }
         assertThat(from).as(address).isEqualTo(recording.events().size() - 1);
+    }
+
+    /** Compares the rows about nodes, copies and answers with what the page draws. */
+    private static void assertThatTableShowsTheRecording(
+            Recording.Step step, Recording recording, String address) {
+        for (Recording.Difference row : step.differences()) {
+            String subject = row.subject();
+            if (row.request() != Recording.NEVER) {
+                int answer = recording.told().requests().get(row.request()).answer();
+                Recording.Message message = recording.messages().get(answer);
+                String word =
+                        Map.of("no", "rejected", "silence", "no answer")
+                                .getOrDefault(message.label(), message.label());
+                assertThat(row.changed())
+                        .as(address)
+                        .startsWith(word)
+                        .contains("(" + recording.nodes().get(message.from()));
+                assertThat(message.sent()).as(address).isBetween(step.from(), step.to());
+            } else if (subject.matches("(Copy on )?n\\d")) {
+                int node = recording.nodes().indexOf(subject.replace("Copy on ", ""));
+                RecordedNodeState state =
+                        recording
+                                .states()
+                                .get(recording.events().get(step.to()).states().get(node));
+                int copy = state.copyOf(0);
+                String value = copy < 0 ? "nothing" : recording.versions().get(copy).value();
+                assertThat(row.changed())
+                        .as("%s: %s", address, subject)
+                        .isEqualTo(
+                                subject.startsWith("Copy") ? value : state.condition().toString())
+                        .isNotEqualTo(row.usual());
+            }
+        }
+    }
+
+    /** A success has its quorum in each round, and a read returns what a replica has had. */
+    private static void assertThatReasonsFitTheAnswers(Recording recording, String address) {
+        for (ClientObservations.Request request : recording.told().requests()) {
+            if (request.answer() == Recording.NEVER) {
+                continue;
+            }
+            Recording.Message answer = recording.messages().get(request.answer());
+            if (!answer.kind().equals(MessageLabel.YES)) {
+                continue;
+            }
+            assertThat(request.rounds()).as(address).isNotEmpty();
+            ClientObservations.Round last = request.rounds().getLast();
+            assertThat(last.replies())
+                    .as("%s: %s", address, request)
+                    .filteredOn(ClientObservations.Reply::counted)
+                    .hasSizeGreaterThanOrEqualTo(
+                            Integer.parseInt(last.quorum().replaceAll("\\D", "")));
+            if (!List.of("done", "nothing").contains(answer.label())) {
+                assertThat(
+                                request.rounds().getFirst().replies().stream()
+                                        .map(ClientObservations.Reply::meaning)
+                                        .toList()
+                                        .toString())
+                        .as(address)
+                        .contains(answer.label().split(" \\+ "));
+            }
+        }
     }
 
     private static void assertThatClaimsHold(
@@ -272,7 +342,7 @@ class LessonFactsTest {
                                     .holds(claim.fact()))
                     .as(
                             "false claims of %s: %s %s",
-                            address, played.step().text(), played.step().differs())
+                            address, played.step().text(), played.step().differences())
                     .isEmpty();
         }
     }

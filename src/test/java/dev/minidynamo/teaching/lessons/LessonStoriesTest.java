@@ -117,18 +117,21 @@ class LessonStoriesTest {
     void theWriteOfTheSloppyQuorumNeedsItsFallbacks() {
         Recording run = run("lesson=sloppy-quorum");
 
-        assertThat(answers(run)).isEqualTo("done no done");
+        assertThat(answers(run)).isEqualTo("done no done done");
         assertThat(copies(run, step(run, "strict mode"))).isEqualTo("n1=soup n3=soup n5=soup");
         assertThat(copies(run, step(run, "are back, and still have soup")))
                 .isEqualTo("n1=soup n2>n5 n3=fish n4>n1 n5=soup");
         assertThat(copies(run, step(run, "hinted handoff"))).isEqualTo("n1=fish n3=fish n5=fish");
+        assertThat(copies(run, step(run, "find the hints on their disks")))
+                .isEqualTo("n1=fish n2>n5 n3=cake n4>n1 n5=fish");
+        assertThat(copies(run, run.steps().getLast())).isEqualTo("n1=cake n3=cake n5=cake");
     }
 
     @Test
     void aReadThatOnlyTheReturnedOwnersAnswerIsOld() {
         Recording run = run("lesson=sloppy-quorum&do=3100ms:slow:n1:n3,3200ms:get:n1:lunch");
 
-        assertThat(answers(run)).isEqualTo("done no done soup");
+        assertThat(answers(run)).isEqualTo("done no done soup done");
     }
 
     @Test
@@ -163,6 +166,10 @@ class LessonStoriesTest {
                 .contains("arcs of n5, for " + drawnShares(run).get("n5") + " % of all keys");
         assertThat(plain(step(run, "second or third owner")))
                 .contains("fetches 17 % of the copies");
+        assertThat(run.told().requests().getLast().rounds().getFirst().replies())
+                .as("the read while n5 copies")
+                .extracting(reply -> reply.node() + " " + reply.answer())
+                .containsExactlyInAnyOrder("n3 newest", "n5 pending", "n1 newest");
     }
 
     @ParameterizedTest
@@ -220,12 +227,13 @@ class LessonStoriesTest {
     void theLogHasTheRecordsOfTheRunThroughACrashAndASnapshot() {
         Recording run = run("lesson=log");
         List<RecordedLog> logs =
-                run.steps().stream()
+                run.steps().subList(0, 8).stream()
                         .map(step ->
                                 run.states().get(run.events().get(step.to()).states().get(2)).log())
                         .toList();
 
-        assertThat(answers(run)).isEqualTo("done silence soup done done done done pizza");
+        assertThat(answers(run))
+                .isEqualTo("done silence soup done done done done pizza no silence tea");
         assertThat(logs)
                 .extracting(log -> log.records().size())
                 .containsExactly(1, 1, 1, 1, 4, 4, 5, 5);
@@ -255,8 +263,13 @@ class LessonStoriesTest {
                 .doesNotContain("suspect", "down");
     }
 
+    /** Returns the beliefs before a node is killed, after which its machine refuses connections. */
     private static List<String> beliefs(Recording run) {
-        return run.states().stream()
+        return run.events().stream()
+                .takeWhile(event ->
+                        event.texts().stream().noneMatch(text -> text.endsWith("is killed")))
+                .flatMap(event -> event.states().stream())
+                .map(run.states()::get)
                 .flatMap(state -> state.beliefs().stream())
                 .map(RecordedNodeState.PeerView::word)
                 .toList();

@@ -2,8 +2,13 @@ package dev.minidynamo.teaching.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.store.coordinator.operation.ReplicaAnswer;
+import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport;
+import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport.Round;
+import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
@@ -46,9 +51,32 @@ class ReplayNotesJsonTest {
                         1,
                         1,
                         List.of("cart:"));
+        ReplicaAnswer answer =
+                new ReplicaAnswer(
+                        N2,
+                        N2,
+                        ReplicaAnswer.Kind.REFUSED,
+                        VERSION,
+                        List.of(VERSION),
+                        true,
+                        1,
+                        Reply.Refused.CATCHING_UP,
+                        "");
+        Round round = new Round(2, List.of(answer));
+        ReplicaAnswersReport report =
+                new ReplicaAnswersReport(
+                        true,
+                        round,
+                        round,
+                        List.of(new ReplicaAnswersReport.Step(HiddenKey.BALLOT, true, round)),
+                        0);
         return List.of(
                 new Note.Asked(1, KEY, Note.Operation.WRITE, "x", false),
                 new Note.Told(1, KEY, RecordedClientResult.SILENCE),
+                new Note.Told(
+                        1,
+                        KEY,
+                        RecordedClientResult.of(new WriteOutcome.Rejected("no", 1, 2, report))),
                 new Note.Sent(2, KEY, N2, new Request.Write(KEY, LIVE, Request.Cause.HINT, N2)),
                 new Note.Received(2, KEY, N2, new Request.Read(KEY, VERSION, true)),
                 new Note.Heard(2, KEY, new Reply.Failed(Reply.Failure.TIMEOUT, "late")),

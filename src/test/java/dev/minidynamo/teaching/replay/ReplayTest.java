@@ -52,6 +52,25 @@ class ReplayTest {
     }
 
     @Test
+    void eachAnswerHasTheRepliesThatItsCoordinatorHadAtThatMoment() {
+        NotedCluster nodes = NotedCluster.of(3);
+        nodes.put(1, "lunch", "soup").run(1_000);
+        nodes.kill(2);
+        nodes.run(4_000).get(1, "lunch").run(1_000);
+
+        var read =
+                nodes.replay("lunch").recording().told().requests().getLast().rounds().getFirst();
+
+        assertThat(read.quorum()).isEqualTo("R = 2");
+        assertThat(read.replies())
+                .extracting(reply -> reply.node() + " " + reply.meaning() + " " + reply.counted())
+                .containsExactlyInAnyOrder(
+                        "n1 had soup true",
+                        "n2 is down, so it was not asked false",
+                        "n3 had soup true");
+    }
+
+    @Test
     void aWriteNamesTheNodesThatHaveStoredIt() {
         NotedCluster nodes = NotedCluster.of(3);
         nodes.put(1, "lunch", "soup").put(1, "cart/ann", "tea").run(1_000);

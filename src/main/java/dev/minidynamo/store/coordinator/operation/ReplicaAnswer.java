@@ -6,6 +6,7 @@ import dev.minidynamo.store.protocol.Reply;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
@@ -15,6 +16,9 @@ import java.util.stream.Stream;
  * @param fallbackFor the owner that the node stands in for, or null if it is an owner itself
  * @param version the version that the node holds, or the version that superseded the write; null if
  *     there is none
+ * @param siblings the versions of the values in the node's copy, if that copy keeps siblings;
+ *     otherwise null
+ * @param counted whether the answer counts toward the quorum of its round
  * @param refusal the reply if the node has refused the request; otherwise null
  */
 public record ReplicaAnswer(
@@ -22,6 +26,8 @@ public record ReplicaAnswer(
         @Nullable NodeId fallbackFor,
         Kind answer,
         @Nullable Version version,
+        @Nullable List<Version> siblings,
+        boolean counted,
         long elapsedMicros,
         Reply.@Nullable Refused refusal,
         String detail) {

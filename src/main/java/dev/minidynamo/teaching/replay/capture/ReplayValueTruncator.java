@@ -1,6 +1,8 @@
 package dev.minidynamo.teaching.replay.capture;
 
 import dev.minidynamo.api.ValueTextDecoder;
+import dev.minidynamo.store.coordinator.operation.ReplicaAnswer;
+import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
@@ -16,6 +18,8 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Shortens values, so that notes need little memory and a replay can show them. */
@@ -145,7 +149,20 @@ final class ReplayValueTruncator {
         if (note instanceof Note.Holds holds) {
             versions += holds.hints().stream().mapToInt(hint -> versions(hint.siblings())).sum();
         }
+        if (note instanceof Note.Told told && told.answer().report() != null) {
+            versions += versions(told.answer().report());
+        }
         return NOTE_BYTES + (key == null ? 0 : key.bytes().length) + VERSION_BYTES * versions;
+    }
+
+    /** The answer of a replica takes about as much memory as a version. */
+    private static int versions(ReplicaAnswersReport report) {
+        List<ReplicaAnswer> answers = new ArrayList<>(report.asked().replicas());
+        answers.addAll(report.stored().replicas());
+        report.steps().forEach(step -> answers.addAll(step.round().replicas()));
+        return answers.stream()
+                .mapToInt(one -> 1 + (one.siblings() == null ? 0 : one.siblings().size()))
+                .sum();
     }
 
     private static int versions(@Nullable Cell cell) {
