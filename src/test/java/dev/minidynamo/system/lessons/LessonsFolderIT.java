@@ -301,7 +301,7 @@ class LessonsFolderIT {
     }
 
     @Test
-    void aVisitorFetchesLessThan710Kilobytes() throws IOException {
+    void aVisitorFetchesLessThan700Kilobytes() throws IOException {
         int largestRecording = 0;
         int others = 0;
         try (var files = Files.walk(FOLDER)) {
@@ -313,7 +313,7 @@ class LessonsFolderIT {
                 }
             }
         }
-        assertThat(others + largestRecording).isLessThan(710_000);
+        assertThat(others + largestRecording).isLessThan(700_000);
     }
 
     private static int packedBytes(Path file) throws IOException {
