@@ -38,11 +38,13 @@ public record Polling(Duration timeout, Duration pause) {
         while (true) {
             T result = attempt.get();
             if (isDone.test(result)
-                    || Duration.ofNanos(System.nanoTime() - start).compareTo(timeout) >= 0
-                    || Thread.currentThread().isInterrupted()) {
+                    || Duration.ofNanos(System.nanoTime() - start).compareTo(timeout) >= 0) {
                 return result;
             }
             LockSupport.parkNanos(pause.toNanos());
+            if (Thread.currentThread().isInterrupted()) {
+                return result;
+            }
         }
     }
 }

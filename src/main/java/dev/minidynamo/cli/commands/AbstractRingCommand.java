@@ -1,6 +1,7 @@
 package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.api.MembersReport;
+import dev.minidynamo.client.ClientException;
 import dev.minidynamo.client.NodeApi;
 import dev.minidynamo.client.NodeResult.Answered;
 import dev.minidynamo.client.Polling;
@@ -81,6 +82,9 @@ abstract class AbstractRingCommand extends AbstractClientCommand {
                     });
         } finally {
             progress.clear();
+        }
+        if (Thread.currentThread().isInterrupted()) {
+            throw ClientException.interrupted();
         }
     }
 
