@@ -37,8 +37,6 @@ public final class ChartSeries {
      *
      * @param lacking the keys that each node is known to lack; see {@link NodeLag}
      * @param lackingUnknown the nodes that have 0 in {@code lacking} only because nothing is known
-     * @param divergence the sum of {@code lacking}
-     * @param divergenceKnown whether this sum is exact
      */
     public record Sample(
             long t,
@@ -48,9 +46,7 @@ public final class ChartSeries {
             @Nullable Double p99,
             Map<String, Long> hints,
             Map<String, Long> lacking,
-            List<String> lackingUnknown,
-            long divergence,
-            boolean divergenceKnown) {}
+            List<String> lackingUnknown) {}
 
     /**
      * A mark in the charts at the time when a node's state changed. If {@code node} is {@link
@@ -88,7 +84,6 @@ public final class ChartSeries {
         double errors = 0;
         long p50 = 0;
         long p99 = 0;
-        boolean known = true;
         Map<String, Long> lacking = new LinkedHashMap<>();
         List<String> lackingUnknown = new ArrayList<>();
         Map<String, Long> hints = new LinkedHashMap<>();
@@ -101,7 +96,6 @@ public final class ChartSeries {
             if (lag.isUnknown()) {
                 lackingUnknown.add(id);
             }
-            known &= lag.accuracy() == NodeLag.Accuracy.EXACT;
             if (node.condition().stopped()) {
                 // Forget the node's last report. Otherwise its next request rate would be averaged
                 // over the whole outage.
@@ -127,9 +121,7 @@ public final class ChartSeries {
                 ops > 0 ? (Double) (p99 / 1000.0) : null,
                 hints,
                 lacking,
-                lackingUnknown,
-                lacking.values().stream().mapToLong(Long::longValue).sum(),
-                known);
+                lackingUnknown);
     }
 
     /** Whether both reports are from the same process, and {@code now} is the later one. */
