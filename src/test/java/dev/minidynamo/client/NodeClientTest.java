@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 
+import dev.minidynamo.api.LocalCopiesReport;
 import dev.minidynamo.api.OtherLoopback;
+import dev.minidynamo.cli.bench.KeyValueStub;
 import dev.minidynamo.server.replication.HttpConnection;
 
 import org.junit.jupiter.api.Test;
@@ -18,6 +20,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 
 class NodeClientTest {
@@ -84,5 +87,27 @@ class NodeClientTest {
                                 Map.of(),
                                 Duration.ofSeconds(1)))
                 .withMessage("its address is not known");
+    }
+
+    @Test
+    void valuesAreAskedForWithTheApiTokenAndAllElseWithTheSecret() throws IOException {
+        try (KeyValueStub values = new KeyValueStub(_ -> 204);
+                KeyValueStub rest = new KeyValueStub(_ -> 204)) {
+            NodeClient client = new NodeClient("secret", "token", null);
+            Duration timeout = Duration.ofSeconds(30);
+            NodeApi first = client.at(new Server("n1", values.uri().toString()), timeout);
+            NodeApi second = client.at(new Server("n2", rest.uri().toString()), timeout);
+
+            first.read("k");
+            first.copies(new LocalCopiesReport.Query(List.of()));
+            first.hints("n2", "0");
+            first.notes(0, 0);
+            second.status();
+            second.members();
+            second.clearLinkFaults();
+
+            assertThat(values.credentials()).containsExactly("Bearer token");
+            assertThat(rest.credentials()).containsExactly("Bearer secret");
+        }
     }
 }

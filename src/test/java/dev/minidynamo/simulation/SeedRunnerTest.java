@@ -1,6 +1,8 @@
 package dev.minidynamo.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.parallel.ResourceAccessMode.READ;
+import static org.junit.jupiter.api.parallel.ResourceLockTarget.CHILDREN;
 
 import dev.minidynamo.simulation.invariants.InvariantViolation;
 import dev.minidynamo.simulation.mutants.MutantCatalog;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 import tools.jackson.databind.json.JsonMapper;
 
@@ -35,6 +38,7 @@ import java.util.stream.LongStream;
  * seed.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@ResourceLock(value = "target/seeds", mode = READ, target = CHILDREN)
 @Tag("slow")
 class SeedRunnerTest {
 
@@ -86,7 +90,11 @@ class SeedRunnerTest {
         assertThat(once.lines()).isNotEmpty();
     }
 
+    /**
+     * Runs alone, because another planted bug can fail with the same seed, and replace the file.
+     */
     @Test
+    @ResourceLock("target/seeds")
     void theSavedReplayOfAFailureHasTheRequestsOfItsTraceAndOpensAtTheWrongAnswer() {
         SimNodeFactory mutant =
                 mutant("a strict write is stamped by its coordinator's clock alone");

@@ -3,11 +3,19 @@ package dev.minidynamo.cli.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.minidynamo.api.ServerHeader;
+import dev.minidynamo.cli.bench.KeyValueStub;
+import dev.minidynamo.client.NodeApi;
 import dev.minidynamo.config.CommandException;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
 
 class CommandClientTest {
 
@@ -49,5 +57,21 @@ class CommandClientTest {
         assertThatThrownBy(() -> CommandClient.url(given))
                 .isInstanceOf(CommandException.class)
                 .hasMessageContaining("must be an address such as");
+    }
+
+    @Test
+    void theNextRequestBeginsAtTheNodeThatHasAnswered() throws IOException {
+        try (KeyValueStub dashboard = new KeyValueStub(_ -> 404);
+                KeyValueStub node = new KeyValueStub(_ -> 200)) {
+            dashboard.answerWithHeader(ServerHeader.NAME, ServerHeader.DASHBOARD);
+            List<String> urls = List.of(dashboard.uri().toString(), node.uri().toString());
+            CommandClient client = new CommandClient(urls, Duration.ofSeconds(30), null);
+
+            client.askNode(NodeApi::health);
+            client.askNode(NodeApi::health);
+
+            assertThat(dashboard.requests()).isOne();
+            assertThat(node.requests()).isEqualTo(2);
+        }
     }
 }

@@ -17,6 +17,8 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ring.Ring;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.HashMap;
 import java.util.List;
@@ -340,5 +342,23 @@ class ConsoleResultTest {
                 .containsOnlyKeys(
                         "First round: ask a quorum for the newest version",
                         "Second round: store a newer version on a quorum");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200, found, true", "300, found, true", "404, not found, false"})
+    void aReadOfSeveralValuesIsASuccess(int status, String outcome, boolean ok) {
+        ClusterSnapshot cluster = SampleSnapshots.healthy(3);
+        ExplainResponse response =
+                JsonMapping.MAPPER.convertValue(
+                        answers(outcome, replica("n1", "newest", 300)), ExplainResponse.class);
+
+        ConsoleResult result =
+                ConsoleResult.of(
+                        ConsoleForms.of(Map.of("key", "k"), cluster.config()),
+                        new ExplainedRequest("n1", status, response, 0),
+                        "",
+                        cluster);
+
+        assertThat(result.good()).isEqualTo(ok);
     }
 }

@@ -26,6 +26,7 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -160,5 +161,21 @@ class EventStreamHubTest {
         hub.closeStreams();
 
         assertThat(page.getAsyncResult(5_000)).isNull();
+    }
+
+    /** By these fields, {@code stream.js} notices new members, and a new dashboard. */
+    @Test
+    void theWholeStateAndEachUpdateIdentifyThePage() throws Exception {
+        MvcResult page = connected();
+        reading.countDown();
+        hub.showAction("n1", "an action");
+
+        await().until(() -> received(page).matches("(?s).*an action.*\n\n"));
+        List<String> data =
+                received(page).lines().filter(line -> line.startsWith("data:")).toList();
+        assertThat(data.getFirst()).contains("\"started\":\"" + hub.moment().startedMillis());
+        assertThat(data)
+                .hasSize(2)
+                .allMatch(line -> line.contains("\"page\":\"" + hub.moment().cluster().page()));
     }
 }
