@@ -27,7 +27,7 @@ public final class ReplicaAnswerText {
             case STALE -> "had an older version";
             case MISSING -> "has no value";
             case REFUSED -> "refused the request";
-            case FAILED -> "did not answer in time";
+            case FAILED -> "did not answer";
             case DOWN -> "is down, so it was not asked";
             case UNASKED -> "was not asked";
             case PENDING -> "had not answered yet";

@@ -52,6 +52,7 @@ function withoutRounds(film, request, coordinator) {
   const [question, answer] = [film.messages[request.question], film.messages[request.answer]];
   if (answer && answer.label !== "silence") return film.scenes ? "This replay does not include the replies that counted." : `${coordinator} has asked no other node.`;
   const conditions = film.events.slice(question.arrived, (answer?.sent ?? film.last) + 1).map(({ states }) => film.states[states[question.to]].condition);
+  if (conditions[0] === "down") return `${coordinator} was down, so the request has not reached it.`;
   const cause = conditions.find((condition) => condition !== "up");
   return `${cause ? `${coordinator} was ${cause} before it could answer.` : `${coordinator} has not answered in time.`}${question.kind === "write" ? " The client cannot tell whether the write is stored." : ""}`;
 }

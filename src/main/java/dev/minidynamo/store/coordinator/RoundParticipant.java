@@ -14,6 +14,9 @@ import dev.minidynamo.store.version.CellMerge;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /** The state of one node in one round of a request. */
 final class RoundParticipant {
 
@@ -149,12 +152,18 @@ final class RoundParticipant {
                 standsInFor,
                 reported,
                 version,
-                cell instanceof Siblings held
-                        ? held.values().stream().map(Cell.Live::version).toList()
-                        : null,
+                cell instanceof Siblings held ? versionsOf(held.values()) : null,
                 counted,
                 elapsedNanos / 1_000,
                 refusal != null && failedWith instanceof Reply.Refused refused ? refused : null,
                 detail);
+    }
+
+    private static List<Version> versionsOf(List<Cell.Live> values) {
+        List<Version> versions = new ArrayList<>(values.size());
+        for (Cell.Live value : values) {
+            versions.add(value.version());
+        }
+        return versions;
     }
 }

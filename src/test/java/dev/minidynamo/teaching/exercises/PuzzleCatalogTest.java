@@ -63,6 +63,7 @@ class PuzzleCatalogTest {
     @CsvSource({
         "back, '9ms:delete:n1:lunch,20ms:kill:n3,30ms:start:n3', The delete has reached every node",
         "back, '9ms:kill:n3,20ms:delete:n1:lunch', A node still has soup",
+        "old, '9000ms:put:n1:lunch:fish,12000ms:get:n1:lunch', No read has returned an old value",
         "refused, 9ms:put:n1:lunch:fish, Every write has succeeded",
         "caught-up, '9ms:kill:n3,20ms:put:n1:lunch:fish', has not got it later"
     })
