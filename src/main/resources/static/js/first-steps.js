@@ -7,7 +7,9 @@ const done = new Set(recall("first-steps")?.split(" "));
 
 export function startFirstSteps() {
   rememberEverything();
-  on("acted", (form) => form.matches(".start-traffic") && document.getElementById("traffic").focus()); // its button disappears
+  document.addEventListener("submit", ({ submitter }) => {
+    if (submitter?.id === "start-traffic") document.getElementById("traffic").focus(); // this button disappears
+  });
   const steps = document.getElementById("first-steps");
   if (!steps) return;
   const close = document.getElementById("close-steps");

@@ -118,6 +118,18 @@ class ControlTest extends AbstractDashboardTest {
     }
 
     @Test
+    void aListIsRefusedAsTheValueOfAField() throws Exception {
+        mvc.perform(
+                        post("/control/traffic")
+                                .with(OWN)
+                                .contentType(MediaType.APPLICATION_JSON)
+                                .content("{\"w\":[1]}"))
+                .andExpect(status().isBadRequest())
+                .andExpect(
+                        jsonPath("$.detail").value(startsWith("The field \"w\" must be a text")));
+    }
+
+    @Test
     void theFirstValueOfARepeatedFieldCounts() throws Exception {
         assertThat(body(get("/?key=apple,pear&key=plum")))
                 .contains("value=\"apple,pear\"")

@@ -105,9 +105,8 @@ class ClientOptions {
     static final class Mode {
 
         static final String SLOPPY_WARNING =
-                "the response was sloppy despite --mode=strict, because the quorum is too small: a"
-                    + " strict read needs r + W > N, and a strict write needs w + R > N and w >="
-                    + " W.";
+                "the response was sloppy despite --mode=strict: a strict read needs r + W > N, a"
+                        + " strict write needs w + R > N and w >= W, and a cart is never strict.";
 
         @Option(
                 names = "--mode",

@@ -34,11 +34,15 @@ public final class FaultWaiter {
     }
 
     public void awaitNoticed(String node, Action action) {
-        await(cluster ->
-                switch (action) {
-                    case KILL, PAUSE -> stillSeen(node, runningMembers(cluster).stream(), cluster);
-                    case RESTART, RESUME -> notYetBack(node, cluster);
-                });
+        await(cluster -> missingAfter(action, node, cluster));
+    }
+
+    /** Returns a sentence for each sign that the nodes have not noticed an action yet. */
+    static List<String> missingAfter(Action action, String node, ClusterSnapshot cluster) {
+        return switch (action) {
+            case KILL, PAUSE -> stillSeen(node, runningMembers(cluster).stream(), cluster);
+            case RESTART, RESUME -> notYetBack(node, cluster);
+        };
     }
 
     public void awaitSplit() {

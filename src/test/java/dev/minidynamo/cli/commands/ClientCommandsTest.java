@@ -81,6 +81,28 @@ class ClientCommandsTest extends CommandLineFixture {
     }
 
     @Test
+    void aStrictBenchWarnsOfSloppyResponses() throws IOException {
+        try (KeyValueStub stub = new KeyValueStub(n -> 200)) {
+            stub.answerWithHeader("Dynamo-Consistency", "sloppy");
+            run(
+                    ("bench --mode=strict --w=1 --keys=1 --connections=1 --warm-up=0"
+                                    + " --duration=100ms --url="
+                                    + stub.uri())
+                            .split(" "));
+            assertThat(err.toString()).containsOnlyOnce("was sloppy");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"kill n2, nodes/n2/kill", "split, split"})
+    void faultAsksTheDashboardToWait(String action, String route) throws IOException {
+        try (KeyValueStub stub = new KeyValueStub(n -> 200)) {
+            assertThat(run(("fault " + action + " --url=" + stub.uri()).split(" "))).isZero();
+            assertThat(stub.asked()).containsExactly("POST /control/" + route + "?wait=true");
+        }
+    }
+
+    @Test
     void benchSendsRWithReadsAndWWithWrites() throws IOException {
         try (KeyValueStub stub = new KeyValueStub(n -> 0)) {
             run(

@@ -493,7 +493,15 @@ final class ModelCluster implements ScenarioCluster {
                 through,
                 200,
                 micros,
-                Map.of("outcome", "written", "version", "v" + version, "writtenAtMillis", version));
+                Map.of(
+                        "outcome",
+                        "written",
+                        "version",
+                        "v" + version,
+                        "writtenAtMillis",
+                        version,
+                        "latencyMicros",
+                        micros));
     }
 
     /** Returns the newest value of the owners on the coordinator's side, if they are enough. */

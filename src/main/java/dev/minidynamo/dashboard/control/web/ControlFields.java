@@ -99,13 +99,21 @@ class ControlFields implements HandlerInterceptor, WebMvcConfigurer {
                 if (!body.isObject() && !body.isMissingNode()) {
                     throw ControlException.badRequest("The body is not a JSON object.");
                 }
-                body.properties()
-                        .forEach(field -> fields.put(field.getKey(), field.getValue().asString()));
+                body.forEachEntry((name, value) -> fields.put(name, textOf(name, value)));
             } catch (JacksonException e) {
                 throw ControlException.badRequest(
                         "The body is not a JSON object: " + JsonLineReader.reasonOf(e) + ".");
             }
         }
         return fields;
+    }
+
+    private static String textOf(String name, JsonNode value) {
+        if (value.isContainer()) {
+            throw ControlException.badRequest(
+                    "The field \"%s\" must be a text, a number, true or false."
+                            .formatted(ValueTextDecoder.truncate(name, MAX_SHOWN_NAME_CHARS)));
+        }
+        return value.asString();
     }
 }

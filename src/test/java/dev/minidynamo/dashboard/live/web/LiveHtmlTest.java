@@ -310,11 +310,8 @@ class LiveHtmlTest extends AbstractDashboardTest {
                                 .get("copies"),
                         Parser.xmlParser());
 
-        assertThat(
-                        copies.select(
-                                        "form[method=post][action=control/traffic]"
-                                                + " [name=on][value=true]")
-                                .text())
+        assertThat(copies.select("button[form=traffic-form]").text())
+                .as("the button sends the form that has the chosen R, W and mode")
                 .isEqualTo("Start Traffic");
         assertThat(page(empty).select("#start-traffic")).isEmpty();
     }
