@@ -31,7 +31,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Reads the notes of all nodes once a second, and before the dashboard kills a node. A process that
@@ -69,9 +71,17 @@ public final class ReplayNotesPoller {
     private final ReplayNoteArchive archive = new ReplayNoteArchive();
     private final Map<NodeId, Object> locks = new ConcurrentHashMap<>();
     private final Map<NodeId, Long> withoutNotes = new ConcurrentHashMap<>();
+
+    /** Drops the reads whose turn comes after {@link #close}. */
     private final ExecutorService threads =
-            Executors.newCachedThreadPool(
-                    task -> Thread.ofPlatform().daemon().name("notes").unstarted(task));
+            new ThreadPoolExecutor(
+                    0,
+                    Integer.MAX_VALUE,
+                    1,
+                    TimeUnit.MINUTES,
+                    new SynchronousQueue<>(),
+                    Thread.ofPlatform().daemon().name("notes").factory(),
+                    new ThreadPoolExecutor.DiscardPolicy());
 
     /**
      * Creates the poller and starts polling.
