@@ -53,7 +53,7 @@ class CommandLineFlagsTest {
                 .filteredOn(flag -> flag.children() == ServerFlag.Children.OWN)
                 .extracting(flag -> flag.names().getFirst())
                 .containsExactlyInAnyOrder(
-                        "id node nodes port config heap heap local-nodes listen listen join data-dir fault-injection read-only"
+                        "id node nodes port port config heap heap local-nodes listen listen join data-dir fault-injection read-only"
                                 .split(" "));
     }
 

@@ -12,6 +12,7 @@ import dev.minidynamo.simulation.support.SeedKind;
 import dev.minidynamo.simulation.support.SeedRunner;
 import dev.minidynamo.simulation.support.SeedSearch;
 import dev.minidynamo.simulation.support.Simulation;
+import dev.minidynamo.teaching.recording.ClientObservations;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.replay.Replay;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
@@ -122,6 +123,25 @@ class SeedRunnerTest {
         assertThat(seenMillis).isLessThan(plan.activeMillis());
         assertThat(saved.events().get(saved.finding().event()).micros() / 1_000)
                 .isBetween(seenMillis - 2, seenMillis);
+    }
+
+    @Test
+    void aSavedRunWithConditionsShowsBallotsAndProposalsByName() {
+        long seed = SeedKind.CONDITIONS.seed(0);
+        SavedRun.save(Simulation.run(SeedPlans.of(seed)), SimNodeFactory.PRODUCTION);
+
+        Recording recording =
+                JsonMapper.shared().readValue(SavedRun.fileOf(seed), Replay.class).recording();
+
+        assertThat(recording.versions())
+                .extracting(Recording.Version::value)
+                .contains("cleared proposal")
+                .anyMatch(value -> value.startsWith("ballot by n"))
+                .anyMatch(value -> value.startsWith("proposal: "));
+        assertThat(recording.messages())
+                .anyMatch(message -> message.text().endsWith(", with a condition"));
+        assertThat(recording.told().contradictions())
+                .noneMatch(ClientObservations.Contradiction::broken);
     }
 
     @Test

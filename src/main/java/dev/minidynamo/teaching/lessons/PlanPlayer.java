@@ -162,7 +162,7 @@ public final class PlanPlayer implements SimClients.Invoker {
                     recorder.wrote(request.id(), outcome);
                     ended(request);
                 };
-        recorder.requested(request, key);
+        recorder.requested(request, key, /* hasCondition= */ false);
         switch (request.verb()) {
             case PUT -> {
                 ValueToWrite value =

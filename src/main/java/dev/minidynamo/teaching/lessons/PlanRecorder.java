@@ -141,13 +141,17 @@ public class PlanRecorder extends SimClusterRecorder {
     // ---- clients
 
     @Override
-    public void requested(PlanStep.Request request, Key key) {
+    public void requested(PlanStep.Request request, Key key, boolean hasCondition) {
         if (request.verb() == PlanStep.Verb.DELETE || request.ttlMillis() > 0) {
             clientHistory.mayForget(key);
         }
+        MessageLabel label = labelOf(request, key);
         RecordedClientHistory.Request recorded =
                 onClientRequest(
-                        ClientObservations.UNNAMED, request.node(), key, labelOf(request, key));
+                        ClientObservations.UNNAMED,
+                        request.node(),
+                        key,
+                        hasCondition ? label.withCondition() : label);
         unanswered.put(request.id(), new OpenRequest(key, recorded));
     }
 

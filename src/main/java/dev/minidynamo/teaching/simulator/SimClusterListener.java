@@ -32,7 +32,7 @@ public interface SimClusterListener {
     // ---- clients
 
     /** Called when a client's request has reached its coordinator. */
-    default void requested(PlanStep.Request request, Key key) {}
+    default void requested(PlanStep.Request request, Key key, boolean hasCondition) {}
 
     default void read(int requestId, ReadOutcome outcome) {}
 

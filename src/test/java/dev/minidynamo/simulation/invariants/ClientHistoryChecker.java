@@ -246,6 +246,7 @@ public final class ClientHistoryChecker
     @Override
     public Consumer<WriteOutcome> beginWrite(PlanStep.Request request, WriteCondition condition) {
         RecordedOperation operation = begin(request);
+        operation.condition = condition;
         reached(cluster.nodes.get(request.node()), operation);
         monitor.conditions().began(operation, condition);
         return outcome -> wrote(operation, outcome);
@@ -290,7 +291,7 @@ public final class ClientHistoryChecker
         operation.cluster = target.node().ring().members().config();
         operation.quorum = operation.request.quorum(operation.cluster);
         checkQuorums(target);
-        cluster.listener().requested(operation.request, operation.key);
+        cluster.listener().requested(operation.request, operation.key, operation.condition != null);
     }
 
     private void ask(SimNode target, Node node, RecordedOperation operation) {

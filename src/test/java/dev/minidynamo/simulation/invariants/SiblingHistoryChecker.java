@@ -179,7 +179,7 @@ public final class SiblingHistoryChecker {
             return;
         }
         cluster.listener()
-                .requested(single(request.id(), PlanStep.Verb.GET, request.node(), 0), key);
+                .requested(single(request.id(), PlanStep.Verb.GET, request.node(), 0), key, false);
         coordinator.get(
                 key,
                 OperationOptions.of(cluster.spec.r(), mode(request), TIMEOUT_MILLIS),
@@ -298,7 +298,8 @@ public final class SiblingHistoryChecker {
         write.attempts++;
         writes.put(write.id, write);
         PlanStep.Verb verb = write.deletes ? PlanStep.Verb.DELETE : PlanStep.Verb.PUT;
-        cluster.listener().requested(single(write.id, verb, node, write.ttlMillis), write.key);
+        cluster.listener()
+                .requested(single(write.id, verb, node, write.ttlMillis), write.key, false);
         Consumer<WriteOutcome> done =
                 answers.expect(
                         cluster.nodes.get(node), write, outcome -> wrote(write, outcome, node));
