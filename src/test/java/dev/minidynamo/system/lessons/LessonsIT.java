@@ -229,7 +229,7 @@ class LessonsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"replay-f78f614b.json", "replay-1.7.0.json"})
+    @ValueSource(strings = {"replay-f78f614b.json", "replay-1.7.0.json", "replay-2.0.0.json"})
     void aReplayThatAnEarlierReleaseHasSavedPlaysToItsEnd(String file) {
         Page page = open("");
         seen(page.locator("#saved-replay")).isEnabled();
