@@ -125,6 +125,21 @@ class ClientOptions {
         }
     }
 
+    /** The option for the address of the dashboard. */
+    static final class Dashboard {
+
+        @Option(
+                names = "--url",
+                paramLabel = "URL",
+                defaultValue = DASHBOARD,
+                description = "The address of the dashboard (default: ${DEFAULT-VALUE}).")
+        private String url = "";
+
+        String url() {
+            return url;
+        }
+    }
+
     /** The option for the secret that nodes require from commands that inspect or control them. */
     static final class Secret {
 

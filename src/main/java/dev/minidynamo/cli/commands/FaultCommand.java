@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import tools.jackson.databind.JsonNode;
@@ -53,12 +52,7 @@ public final class FaultCommand extends AbstractClientCommand {
     @Parameters(index = "1", arity = "0..1", paramLabel = "ID", description = "The node.")
     private @Nullable String id;
 
-    @Option(
-            names = "--url",
-            paramLabel = "URL",
-            defaultValue = ClientOptions.DASHBOARD,
-            description = "The address of the dashboard (default: ${DEFAULT-VALUE}).")
-    private String url = "";
+    @Mixin private final ClientOptions.Dashboard dashboard = new ClientOptions.Dashboard();
 
     @Mixin private final ClientOptions.Secret secret = new ClientOptions.Secret();
 
@@ -85,7 +79,7 @@ public final class FaultCommand extends AbstractClientCommand {
                                     "one of " + String.join(", ", new Actions()));
                 };
         JsonNode result =
-                new CommandClient(List.of(url), TIMEOUT, secret.token())
+                new CommandClient(List.of(dashboard.url()), TIMEOUT, secret.token())
                         .askDashboard("POST", route + "?wait=true")
                         .value();
         json(result);

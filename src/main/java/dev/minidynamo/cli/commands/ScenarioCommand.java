@@ -7,7 +7,6 @@ import dev.minidynamo.client.Polling;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import tools.jackson.databind.JsonNode;
@@ -49,12 +48,7 @@ public final class ScenarioCommand extends AbstractClientCommand {
             description = "The name of the scenario: ${COMPLETION-CANDIDATES}.")
     private String name = "";
 
-    @Option(
-            names = "--url",
-            paramLabel = "URL",
-            defaultValue = ClientOptions.DASHBOARD,
-            description = "The address of the dashboard (default: ${DEFAULT-VALUE}).")
-    private String url = "";
+    @Mixin private final ClientOptions.Dashboard dashboard = new ClientOptions.Dashboard();
 
     @Mixin private final ClientOptions.Secret secret = new ClientOptions.Secret();
 
@@ -64,7 +58,7 @@ public final class ScenarioCommand extends AbstractClientCommand {
     @Override
     int run() {
         CommandClient client =
-                new CommandClient(List.of(url), ClientOptions.TIMEOUT, secret.token());
+                new CommandClient(List.of(dashboard.url()), ClientOptions.TIMEOUT, secret.token());
         String path = "scenarios/" + EncodedKey.encode(name);
         client.askDashboard("POST", path);
         ProgressLine progress = progressLine();
