@@ -22,7 +22,7 @@ public record Polling(Duration timeout, Duration pause) {
         return new Polling(timeout, SHORT_PAUSE);
     }
 
-    /** Returns a wait without a timeout, for a command that the user can interrupt. */
+    /** Returns a wait that has no timeout. An interrupt ends it. */
     public static Polling every(Duration pause) {
         return new Polling(ChronoUnit.FOREVER.getDuration(), pause);
     }

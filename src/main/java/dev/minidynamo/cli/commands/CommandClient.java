@@ -110,7 +110,7 @@ final class CommandClient {
         return askInTurn(request, CommandClient::whyNoNode, Failover.NO_NODE_ANSWERED, NODE_ADVICE);
     }
 
-    /** Like {@link #askNode}, for a route that other servers have too. */
+    /** Sends a request to the servers in turn, and also accepts one that is not a node. */
     <T> Answered<T> askAnyServer(Function<NodeApi, NodeResult<T>> request) {
         return askInTurn(request, _ -> null, Failover.NO_NODE_ANSWERED, NODE_ADVICE);
     }

@@ -4,7 +4,7 @@ import dev.minidynamo.api.QuorumTable;
 
 import org.jspecify.annotations.Nullable;
 
-/** The table of the scenario "Compare quorums", for the page Live and the big screen. */
+/** The table of the scenario "Compare quorums". The page Live and the big screen show it. */
 public record QuorumTableFragment(@Nullable QuorumTable quorumTable) {
 
     /** Without a table, the fragment is hidden. */

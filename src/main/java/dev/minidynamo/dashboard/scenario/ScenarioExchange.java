@@ -64,7 +64,7 @@ public record ScenarioExchange(
         return failure(key, request, status, sent.status() == 412 ? "" : sent.why());
     }
 
-    /** Returns a sentence about the response to a "read" or "write", for a failed check. */
+    /** Describes the response that failed a check. The operation is "read" or "write". */
     static String describe(String operation, String key, ExplainedRequest sent) {
         return "The %s of %s got %s.%s"
                 .formatted(

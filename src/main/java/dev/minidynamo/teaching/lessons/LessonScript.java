@@ -165,7 +165,7 @@ public final class LessonScript extends LessonCluster {
         draft().earlier.addAll(scriptedSteps().getLast().claims());
     }
 
-    /** Like {@link #recallPreviousStep}, for the step of the script with this index. */
+    /** Lets the text of the current step rely on the facts of the step with this index. */
     void recallStep(int index) {
         draft().earlier.addAll(scriptedSteps().get(index).claims());
     }

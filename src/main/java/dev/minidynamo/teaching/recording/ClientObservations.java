@@ -44,7 +44,7 @@ public record ClientObservations(List<Request> requests, List<Contradiction> con
     /**
      * The reply of one node.
      *
-     * @param node the name of the node and, for a fallback, of its owner, such as "n4 for n2"
+     * @param node the name of the node, such as "n4", or "n4 for n2" if n4 stands in for n2
      * @param answer the name of the answer in the API, such as "ack"
      */
     public record Reply(String node, String answer, String meaning, boolean counted) {}
