@@ -21,7 +21,6 @@ final class BatchHttpHeaders {
     private static final String NO_ID = "none";
     private static final String DEAD_COST = "Dynamo-Dead-Cost";
     private static final String FULL = "Dynamo-Full";
-    private static final String TURNS = "Dynamo-Turns";
 
     private BatchHttpHeaders() {}
 
@@ -37,8 +36,6 @@ final class BatchHttpHeaders {
         if (header.full()) {
             out.accept(FULL, "true");
         }
-        // Nodes of 2.0.0 refuse a peer that does not send this header.
-        out.accept(TURNS, "true");
     }
 
     /**

@@ -24,8 +24,7 @@ class BatchHttpHeadersTest {
 
     @ParameterizedTest
     @EnumSource
-    void allFieldsTravelWithThoseThatTheLastReleaseNeeds(ClusterClaim.Status status)
-            throws MalformedMessageException {
+    void allFieldsTravel(ClusterClaim.Status status) throws MalformedMessageException {
         BatchHeader current =
                 DECODED.with(
                         Horizon.LOST,
@@ -35,8 +34,6 @@ class BatchHttpHeadersTest {
         HttpFields.Mutable fields = HttpFields.build();
         BatchHttpHeaders.write(current, fields::add);
         assertThat(BatchHttpHeaders.read(DECODED, fields)).isEqualTo(current);
-
-        assertThat(fields.get("Dynamo-Turns")).isEqualTo("true");
     }
 
     @Test

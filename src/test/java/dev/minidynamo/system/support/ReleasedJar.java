@@ -12,7 +12,7 @@ import java.util.List;
 /** The jar of the last release, built once from the history of this repository. */
 public final class ReleasedJar {
 
-    public static final String COMMIT = "06522923";
+    public static final String COMMIT = "04f608b8";
 
     private static final Path HERE = Path.of("").toAbsolutePath();
     public static final Path FOLDER = Path.of("target", "released").toAbsolutePath();
