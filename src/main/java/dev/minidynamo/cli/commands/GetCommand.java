@@ -5,6 +5,7 @@ import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.api.ValueFields;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.ServerAnswer;
+import dev.minidynamo.config.CommandException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -41,16 +42,39 @@ public final class GetCommand extends AbstractKeyCommand {
                             + " a pipe ends.")
     private boolean watch;
 
+    @Option(
+            names = "--explain",
+            description =
+                    "Print how the key was read: which nodes keep it, what each replica answered,"
+                            + " and the result.")
+    private boolean explain;
+
     @Parameters(index = "0", paramLabel = "KEY", description = "The key.")
     private String key = "";
 
     @Override
     int run() throws IOException {
+        if (watch && explain) {
+            throw new CommandException("--explain and --watch exclude each other.");
+        }
         KeyLine read = KeyLine.get(listedKey(key));
         KeyQuery query = KeyQuery.NONE.r(r);
+        if (explain) {
+            return printExplanation(send(read, query.explained()));
+        }
         return watch
                 ? watch(client.client(), mode.addTo(query).pathOf(read), this::print)
                 : print(send(read, query));
+    }
+
+    private int printExplanation(ServerAnswer answer) {
+        JsonNode report = answer.json();
+        if (!report.has("replicas")) {
+            return reportRefusal(answer);
+        }
+        json(report);
+        new JsonOutline(this::printEscaped).print(report);
+        return answer.ok() ? OK : FAILED;
     }
 
     private int print(ServerAnswer response) throws IOException {

@@ -281,7 +281,7 @@ class ClientCommandsTest extends CommandLineFixture {
             stub.answerWith(
                     "{\"outcome\":\"not found\",\"valueBase64\":\"%s\",\"replicas\":[{\"node\":\"n1\"}]}"
                             .formatted("A".repeat(80_000)));
-            assertThat(run("explain", "--url=" + stub.uri(), "k")).isEqualTo(1);
+            assertThat(run("get", "--explain", "--url=" + stub.uri(), "k")).isEqualTo(1);
         }
         assertThat(out.toString())
                 .contains("outcome: not found", "valueBase64: AAA", "AAA… (80000 characters)")
@@ -289,6 +289,12 @@ class ClientCommandsTest extends CommandLineFixture {
                 .doesNotContain("{")
                 .hasSizeLessThan(1_000);
         assertThat(err.toString()).isEmpty();
+    }
+
+    @Test
+    void anExplanationCannotBeWatched() {
+        assertThat(run("get", "--explain", "--watch", "k")).isEqualTo(2);
+        assertThat(err.toString()).contains("--explain and --watch exclude each other.");
     }
 
     @Test

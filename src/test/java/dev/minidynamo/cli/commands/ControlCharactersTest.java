@@ -31,7 +31,7 @@ class ControlCharactersTest extends CommandLineFixture {
             delimiter = '|',
             textBlock =
                     """
-                    explain k  | 200 | {"contentType": TEXT, "siblings": [{"value": TEXT}], "replicas": [TEXT]}
+                    get k --explain | 200 | {"contentType": TEXT, "siblings": [{"value": TEXT}], "replicas": [TEXT]}
                     explain k  | 400 | {"detail": TEXT}
                     nodes      | 200 | {"nodes": [{"id": "n1", "addr": TEXT}]}
                     nodes      | 503 | {"detail": TEXT}
@@ -47,7 +47,7 @@ class ControlCharactersTest extends CommandLineFixture {
 
     @Test
     void jsonKeepsThemAsEscapes() throws IOException {
-        runAgainst("explain k --json", 200, "{\"contentType\": TEXT, \"replicas\": []}");
+        runAgainst("get k --explain --json", 200, "{\"contentType\": TEXT, \"replicas\": []}");
 
         assertThat(out.toString()).doesNotContain("\u001b", "\u007f", "\u009b");
         assertThat(JsonMapper.shared().readTree(out.toString()).path("contentType").asString())
