@@ -219,6 +219,7 @@ paths:
         "200":
           description: A page of keys. With `key`, the answer is that of `/kv/{key}` instead, which a generated client should use.
           headers:
+            Dynamo-Consistency: { $ref: "#/components/headers/DynamoConsistency" }
             ETag: { $ref: "#/components/headers/ETag" }
           content:
             application/json:
@@ -316,6 +317,7 @@ paths:
         "200":
           description: Every line has succeeded. A key that does not exist is no failure.
           headers:
+            Dynamo-Consistency: { $ref: "#/components/headers/DynamoConsistency" }
             Dynamo-Time: { $ref: "#/components/headers/DynamoTime" }
           content:
             application/json:
@@ -612,7 +614,7 @@ components:
       description: What each replica did, such as `n1=ack n3=ack n2=hinted`.
       schema: { type: string }
     DynamoConsistency:
-      description: Whether this answer has the guarantees of strict or of sloppy mode.
+      description: Whether this answer has the guarantees of strict or of sloppy mode. A list or a batch is strict only if all its parts are.
       schema: { type: string, enum: [strict, sloppy] }
     DynamoContext:
       description: For keys that keep siblings, the context with which to repeat the write, so that it replaces the first attempt.
@@ -794,6 +796,7 @@ components:
         title: { type: string }
         status: { type: integer }
         detail: { type: string, description: A sentence that says what was wrong and what is accepted. }
+        why: { type: string, description: 'If the coordinator has refused the request, the beginning of `detail`, which says what has decided it.' }
       example:
         type: about:blank
         title: Bad Request
@@ -865,7 +868,7 @@ components:
         outcome:
           type: string
           enum: [written, conflict, condition failed, rejected, indeterminate, disk full, found, not found, unavailable]
-        why: { type: string }
+        why: { type: string, description: What has decided the request. }
         acknowledged: { type: integer }
         version: { type: string }
         writer: { type: string }

@@ -15,6 +15,7 @@ import java.util.List;
  * @param detail the reason if the node refused the request without asking a replica; most of the
  *     other fields are then missing
  * @param waitedMicros how long other writers of the key have delayed a conditional write, if at all
+ * @param why what has decided the request, in the words of {@link CauseText}
  * @param hinted the primaries for which a hint was stored
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -49,6 +50,15 @@ public record ExplainResponse(
         replicas = replicas == null ? List.of() : replicas;
         hinted = hinted == null ? List.of() : hinted;
         rounds = rounds == null ? List.of(new Round("", null, 0, replicas)) : rounds;
+    }
+
+    /** Returns the node's sentences about the request, or an empty text if it has given none. */
+    public String reason() {
+        String reason = why == null ? detail : why;
+        if (reason == null) {
+            return "";
+        }
+        return reason.endsWith(".") ? reason : reason + ".";
     }
 
     /**

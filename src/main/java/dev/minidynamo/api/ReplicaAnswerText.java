@@ -18,18 +18,19 @@ public final class ReplicaAnswerText {
         return "from " + coordinator + ", so it was not asked";
     }
 
+    /** Returns a phrase that follows the word of an answer, and so does not repeat it. */
     public static String meaning(Kind kind) {
         return switch (kind) {
             case ACK -> "stored it on disk";
             case SUPERSEDED -> "has a newer version";
-            case HINTED -> "missed it; another node keeps a hint for it";
-            case NEWEST -> "has the newest version";
+            case HINTED -> "missed the write, and will get it later";
+            case NEWEST -> "has the latest version";
             case STALE -> "had an older version";
             case MISSING -> "has no value";
-            case REFUSED -> "refused the request";
+            case REFUSED -> "did not carry out the request";
             case FAILED -> "did not answer";
-            case DOWN -> "is down, so it was not asked";
-            case UNASKED -> "was not asked";
+            case DOWN -> "was not asked";
+            case UNASKED -> "got no request";
             case PENDING -> "had not answered yet";
         };
     }

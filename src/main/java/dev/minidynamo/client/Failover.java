@@ -1,5 +1,7 @@
 package dev.minidynamo.client;
 
+import dev.minidynamo.api.KeyHeaders;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
@@ -32,6 +34,8 @@ public final class Failover {
      * server is asked only once.
      */
     private volatile boolean anyAnswered;
+
+    private volatile boolean sloppyAnswer;
 
     private volatile LinkEstimate link = LinkEstimate.FAST;
 
@@ -83,6 +87,11 @@ public final class Failover {
         return indeterminate && !answer.ok() ? answer.asIndeterminate(earlierMayBeStored) : answer;
     }
 
+    /** Whether a server has called any of its answers sloppy. */
+    public boolean hasSloppyAnswer() {
+        return sloppyAnswer;
+    }
+
     public Attempts newAttempts() {
         return new Attempts();
     }
@@ -118,6 +127,9 @@ public final class Failover {
                 problems.put(server, server.name() + " (" + attempt.problem() + ")");
             } else {
                 anyAnswered = true;
+                if ("sloppy".equals(attempt.answer().header(KeyHeaders.CONSISTENCY))) {
+                    sloppyAnswer = true;
+                }
             }
             return attempt;
         }

@@ -208,8 +208,14 @@ public final class NodeClient implements ClientRuntime {
             return problem == null ? "" : problem.path("detail").asString("");
         }
 
+        /** Like {@link #detail}, but without the node's advice for programs that use REST. */
+        public String why() {
+            JsonNode problem = as(JsonNode.class);
+            return problem == null ? "" : problem.path("why").asString(detail());
+        }
+
         public String refusal(String node) {
-            String why = detail();
+            String why = why();
             return node
                     + (why.isEmpty() ? " answered with status " + status + "." : " says: " + why);
         }

@@ -127,8 +127,8 @@ public record ServerAnswer(Server server, NodeClient.Response http) {
                                             + " to see whether the write has taken effect"
                                     : "; the last one failed: " + reason());
             problem.put("detail", detail);
-            // The answer to explain=true has the reason in the field "why".
-            if (status() == 412 && problem.has("why")) {
+            // The pages and explain=true take the reason from the field "why".
+            if (problem.has("why")) {
                 problem.put("why", detail);
             }
         }

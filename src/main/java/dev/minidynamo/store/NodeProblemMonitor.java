@@ -19,6 +19,7 @@ import dev.minidynamo.store.storage.WalStore;
 import dev.minidynamo.store.tombstones.SpaceAdvice;
 import dev.minidynamo.store.tombstones.TombstoneReaper;
 import dev.minidynamo.store.tombstones.horizon.PurgeHorizon;
+import dev.minidynamo.store.version.ClockLead;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -163,9 +164,12 @@ public final class NodeProblemMonitor {
                             + notSetAside
                             + "), so this node keeps them, and refuses reads.");
         }
-        String wrongClock = timestampGuard.refusal();
+        ClockLead wrongClock = timestampGuard.refusal();
         if (wrongClock != null) {
-            add(NodeProblem.CLOCK, SHORT_MILLIS, "Writes are refused, because " + wrongClock + ".");
+            add(
+                    NodeProblem.CLOCK,
+                    SHORT_MILLIS,
+                    "Writes are refused, because " + wrongClock.describe() + ".");
         }
     }
 

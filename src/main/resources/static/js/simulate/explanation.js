@@ -38,14 +38,18 @@ export function showReason(film, event) {
   const question = film.messages[request.question];
   const coordinator = film.nodes[question.to];
   const rounds = request.rounds ?? []; // older replays lack this field
-  const heading = `${request.client || "The client"} to ${coordinator}: ${question.text} → ${answer?.text ?? "there is no answer"}`;
-  place.replaceChildren(element("h2", {}, heading), ...(rounds.length ? rounds.map(tableOf) : [element("p", {}, withoutRounds(film, request, coordinator))]));
+  const result = request.why && answer.kind === "no" ? answer.label : answer?.text; // the text of a refusal is the reason
+  const heading = `${request.client || "The client"} to ${coordinator}: ${question.text} → ${result ?? "there is no answer"}`;
+  const reason = request.why || (rounds.length ? "" : withoutRounds(film, request, coordinator));
+  place.replaceChildren(element("h2", {}, heading), ...(reason ? [element("p", {}, reason)] : []), ...rounds.map(tableOf));
 }
 
 function tableOf({ title, quorum, replies }) {
-  const count = `Counted: ${replies.filter(({ counted }) => counted).length}.${quorum && ` Needed: ${quorum}.`}`;
+  // Replays before 2.2.0 have no sentence, but the quorum of each round.
+  const count = quorum === undefined ? "" : `Counted: ${replies.filter(({ counted }) => counted).length}.${quorum && ` Needed: ${quorum}.`}`;
+  const caption = [title && `${title}.`, count].filter(Boolean).join(" ");
   const rows = replies.map(({ node, answer, meaning, counted }) => row(node, cell(element("b", {}, answer), ` ${meaning}`), element("td", { className: "counted" }, counted ? "✓ counted" : "")));
-  return element("table", {}, element("caption", {}, title ? `${title}. ${count}` : count), element("tbody", {}, ...rows));
+  return element("table", {}, ...(caption ? [element("caption", {}, caption)] : []), element("tbody", {}, ...rows));
 }
 
 function withoutRounds(film, request, coordinator) {

@@ -168,7 +168,7 @@ class DashboardPageTest extends AbstractDashboardTest {
 
         assertThat(result).doesNotContain("<html");
         assertThat(result).contains("data-answer=\"hinted\"", "data-answer=\"ack\"");
-        assertThat(result).contains("missed it; another node keeps a hint for it");
+        assertThat(result).contains("missed the write, and will get it later");
         assertThat(result).contains("--data-raw &#39;v&#39;").contains("w=3");
         assertThat(result).contains("http://localhost:9003/kv?key=it%27s");
     }

@@ -199,6 +199,14 @@ abstract class AbstractClientCommand implements Callable<Integer> {
         printError(text);
     }
 
+    /** Warns once if the user has asked for strict requests, and an answer was sloppy. */
+    final void warnIfSloppy(ClientOptions.Mode mode, KeyClient nodes) {
+        String warning = ClientOptions.Mode.SLOPPY_WARNING;
+        if (mode.isStrict() && nodes.failover().hasSloppyAnswer() && !warnings.contains(warning)) {
+            warn(warning);
+        }
+    }
+
     /** Returns a path that the user has given, with the home folder for a leading tilde. */
     final String resolveHome(String path) {
         String expanded = HomePath.expand(path);

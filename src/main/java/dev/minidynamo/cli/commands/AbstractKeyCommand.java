@@ -32,8 +32,6 @@ abstract class AbstractKeyCommand extends AbstractClientCommand {
             description = "The key is percent-encoded, as in a%%09b for a key with a tab.")
     private boolean encoded;
 
-    private boolean hasWarnedOfSloppy;
-
     static byte[] utf8(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
@@ -121,20 +119,12 @@ abstract class AbstractKeyCommand extends AbstractClientCommand {
                 line.action() == KeyLine.Action.GET ? client.readingClient() : client.client();
         try {
             ServerAnswer answer = nodes.send(line, mode.addTo(query), condition);
-            warnIfSloppy(answer);
+            if (answer.succeeded()) {
+                warnIfSloppy(mode, nodes);
+            }
             return answer;
         } finally {
             printWarningsOf(nodes);
-        }
-    }
-
-    final void warnIfSloppy(ServerAnswer answer) {
-        if (mode.isStrict()
-                && !hasWarnedOfSloppy
-                && answer.succeeded()
-                && "sloppy".equals(answer.header(KeyHeaders.CONSISTENCY))) {
-            hasWarnedOfSloppy = true;
-            warn(ClientOptions.Mode.SLOPPY_WARNING);
         }
     }
 
@@ -143,8 +133,8 @@ abstract class AbstractKeyCommand extends AbstractClientCommand {
         if (response.conditionFailed()) {
             String tag = response.header("ETag");
             String sentence =
-                    "the condition is false, so nothing was changed: the key has "
-                            + (tag == null ? "no value." : "a value with the version " + tag + ".");
+                    response.http().why()
+                            + (tag == null ? "" : " The value has the version " + tag + ".");
             return reportRefusal(response, new CommandException(CONDITION_FAILED, sentence));
         }
         if (!response.ok()) {

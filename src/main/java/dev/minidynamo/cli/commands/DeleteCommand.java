@@ -155,6 +155,7 @@ public final class DeleteCommand extends AbstractKeyCommand {
                                             keys + " of " + count.keys() + " keys deleted"));
             progress.clear();
         } finally {
+            warnIfSloppy(mode, nodes);
             printWarningsOf(nodes);
         }
         json(Map.of("deleted", result.deleted(), "kept", result.kept()));

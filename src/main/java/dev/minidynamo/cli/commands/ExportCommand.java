@@ -91,6 +91,7 @@ public final class ExportCommand extends AbstractClientCommand {
                 new KeyExport(nodes, mode.addTo(KeyQuery.NONE))
                         .run(AbstractKeyCommand.utf8(prefix), line -> write(line, out, progress));
                 progress.clear();
+                warnIfSloppy(mode, nodes);
                 printWarningsOf(nodes);
             } else {
                 exportFolders(out, progress, toFile);

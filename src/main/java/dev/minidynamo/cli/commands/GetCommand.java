@@ -3,6 +3,7 @@ package dev.minidynamo.cli.commands;
 import dev.minidynamo.api.KeyHeaders;
 import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.api.ValueFields;
+import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.ServerAnswer;
 import dev.minidynamo.config.CommandException;
@@ -62,9 +63,17 @@ public final class GetCommand extends AbstractKeyCommand {
         if (explain) {
             return printExplanation(send(read, query.explained()));
         }
-        return watch
-                ? watch(client.client(), mode.addTo(query).pathOf(read), this::print)
-                : print(send(read, query));
+        if (!watch) {
+            return print(send(read, query));
+        }
+        KeyClient nodes = client.client();
+        return watch(
+                nodes,
+                mode.addTo(query).pathOf(read),
+                answer -> {
+                    warnIfSloppy(mode, nodes);
+                    print(answer);
+                });
     }
 
     private int printExplanation(ServerAnswer answer) {
@@ -78,7 +87,7 @@ public final class GetCommand extends AbstractKeyCommand {
     }
 
     private int print(ServerAnswer response) throws IOException {
-        warnIfSloppy(response);
+
         if (response.status() == CommandClient.NOT_FOUND) {
             json(Map.of("found", false));
             if (!json) {

@@ -290,6 +290,7 @@ public final class ImportCommand extends AbstractClientCommand {
             counts = storing.run(opened.entries(chosen, maxValueBytes));
         } finally {
             progress.clear();
+            warnIfSloppy(mode, nodes);
             printWarningsOf(nodes);
         }
         chosen.warnings().forEach(this::warn);

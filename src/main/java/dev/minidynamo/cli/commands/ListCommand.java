@@ -3,6 +3,7 @@ package dev.minidynamo.cli.commands;
 import dev.minidynamo.api.KeyLimits;
 import dev.minidynamo.api.KeyPage;
 import dev.minidynamo.client.AnswerReader;
+import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.ServerAnswer;
 import dev.minidynamo.client.bulk.KeyLister;
@@ -89,16 +90,20 @@ public final class ListCommand extends AbstractClientCommand {
         KeyQuery query = mode.addTo((reverse ? bounds.reversed() : bounds).r(r));
         byte[] beginning = range.prefix();
         try (ProgressLine progress = new ProgressLine(!watch && ProgressLine.fitsBesideOutput())) {
+            KeyClient nodes = watch ? client.client() : client.patientClient();
             if (watch) {
                 return watch(
-                        client.client(),
+                        nodes,
                         query.pathOfList(
                                 beginning,
                                 /* cursor= */ "",
                                 (int) Math.min(limit, KeyLimits.MAX_PAGE_KEYS)),
-                        answer -> printState(answer, out));
+                        answer -> {
+                            warnIfSloppy(mode, nodes);
+                            printState(answer, out);
+                        });
             }
-            new KeyLister(client.patientClient(), query)
+            new KeyLister(nodes, query)
                     .forEachPage(
                             beginning,
                             limit,
@@ -107,6 +112,8 @@ public final class ListCommand extends AbstractClientCommand {
                                 print(page, out);
                                 progress.keys(listed += page.size(), "listed");
                             });
+            progress.clear();
+            warnIfSloppy(mode, nodes);
             return OK;
         } catch (UncheckedIOException e) {
             return StandardOutput.statusAfterError();

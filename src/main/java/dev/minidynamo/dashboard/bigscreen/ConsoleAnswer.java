@@ -28,7 +28,7 @@ import java.util.Locale;
  * @param written the value of a put; null for other requests, and for a put that merges siblings
  * @param quorum such as "W=1"; empty if it is the default
  * @param found the values that a read has returned
- * @param why one sentence that explains the outcome
+ * @param why the sentences that explain the outcome
  * @param versionMillis the time in the version that was written or read; 0 if there is none
  * @param context the context of a read of a key that keeps siblings; otherwise empty
  * @param merged the proposed merge of the siblings, if a read has returned several
@@ -55,11 +55,11 @@ public record ConsoleAnswer(
      */
     static final int MAX_MERGED_LENGTH = 1_000;
 
-    /**
-     * The maximum length of a name or a sentence. It is limited because these texts can contain
-     * user input of any length.
-     */
+    /** The maximum length of a name. It is limited because it can be user input of any length. */
     static final int MAX_TEXT_LENGTH = 200;
+
+    /** The maximum length of a reason, which can name each node and quote user input. */
+    static final int MAX_REASON_LENGTH = 600;
 
     /**
      * Describes the answer to a request; {@code unseen} has the overwritten puts of the same key.
@@ -84,7 +84,7 @@ public record ConsoleAnswer(
                 form.isConditional(),
                 explanation.outcome(),
                 response == null ? List.of() : ValueLabel.of(response),
-                ValueTextDecoder.truncate(explanation.reason(), MAX_TEXT_LENGTH),
+                ValueTextDecoder.truncate(explanation.reason(), MAX_REASON_LENGTH),
                 response == null ? 0 : requireNonNullElse(response.writtenAtMillis(), 0L),
                 response == null ? "" : requireNonNullElse(response.context(), ""),
                 merged(result),

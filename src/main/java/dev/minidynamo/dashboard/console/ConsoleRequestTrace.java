@@ -85,7 +85,10 @@ final class ConsoleRequestTrace {
         String node = row.replica().node();
         Kind answer = row.replica().kind();
         if (answer.isSkipped()) {
-            String separator = row.answer().equals("unreachable") ? " is unreachable " : " ";
+            String separator =
+                    row.answer().equals("unreachable")
+                            ? " is unreachable "
+                            : answer == Kind.DOWN ? " is down, and " : " ";
             add("skip", coordinator, node, node + separator + row.meaning());
         } else if (answer != Kind.HINTED || row.replica().elapsedMicros() > 0) {
             // A node for which a hint was stored may not have been asked at all. Its request is

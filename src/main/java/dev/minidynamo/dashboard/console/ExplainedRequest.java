@@ -104,14 +104,11 @@ public record ExplainedRequest(
 
     /** Returns a sentence about a failure, with the node's own reason if it has given one. */
     public String why() {
-        String why =
-                response == null
-                        ? null
-                        : response.why() != null ? response.why() : response.detail();
-        if (why == null) {
+        String why = response == null ? "" : response.reason();
+        if (why.isEmpty()) {
             return node
                     + (status == 0 ? " did not answer." : " answered with status " + status + ".");
         }
-        return node + " says: " + why + (why.endsWith(".") ? "" : ".");
+        return node + " says: " + why;
     }
 }

@@ -77,7 +77,7 @@ final class ReplicaRounds {
             String meaning =
                     answered == 1
                             ? "is the only replica that answered"
-                            : "has the newest version of the " + answered + " that answered";
+                            : "has the latest version of the " + answered + " that answered";
             return new Row(replica, answer, meaning);
         }
         return new Row(replica, answer, ReplicaAnswerText.meaning(kind));

@@ -6,8 +6,8 @@ import java.util.Locale;
  * Why a request got its response.
  *
  * @param mayBeOld whether a read may have missed the last write
- * @param headline the outcome with its quorum, for a page that lists the replicas below it
- * @param reason a short sentence that names the nodes, for a page that shows the outcome beside it
+ * @param headline the outcome and its reason
+ * @param reason the reason alone, for a page that shows the outcome beside it
  */
 public record ResponseExplanation(
         Outcome outcome, boolean mayBeOld, String headline, String reason) {
@@ -34,5 +34,10 @@ public record ResponseExplanation(
     /** Creates an explanation that reads the same on every page. */
     public static ResponseExplanation of(Outcome outcome, String text) {
         return new ResponseExplanation(outcome, false, text, text);
+    }
+
+    /** Adds to the headline what the user can do next. */
+    ResponseExplanation advising(String advice) {
+        return new ResponseExplanation(outcome, mayBeOld, headline + " " + advice, reason);
     }
 }

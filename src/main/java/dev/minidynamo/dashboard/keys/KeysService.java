@@ -14,7 +14,6 @@ import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.ServerAnswer;
 import dev.minidynamo.client.bulk.KeyExport;
-import dev.minidynamo.dashboard.cluster.ClusterAvailability;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
@@ -68,10 +67,6 @@ public class KeysService {
 
     public static final String BELOW_QUORUM =
             "Too few nodes answered for the usual read, so this may be old or incomplete.";
-
-    private static final String TOO_FEW_NODES =
-            "Too many nodes were down, cut off or catching up. Try again when all nodes are up and"
-                    + " connected.";
 
     private final ClusterPoller poller;
     private final NodeClient http;
@@ -185,8 +180,7 @@ public class KeysService {
 
     /**
      * Converts a node's refusal to an exception. Its message says what the refusal means for the
-     * user, followed by the node's own reason. If nodes are missing, the page gives its own advice
-     * instead, because the node's advice is for clients that can choose another node.
+     * user, followed by the node's own reason.
      */
     public KeysException failure(ServerAnswer answer) {
         JsonNode problem = answer.http().as(JsonNode.class);
@@ -199,32 +193,14 @@ public class KeysService {
                                     + " DYNAMO_SECRET and DYNAMO_API_TOKEN.";
                     case HTTP_ENTITY_TOO_LARGE -> "The value is too large.";
                     case INSUFFICIENT_STORAGE -> "The nodes had no room for this.";
-                    default ->
-                            open
-                                    ? "Too few nodes have confirmed the change, but it may still"
-                                            + " take effect."
-                                    : "The cluster could not do this.";
+                    default -> open ? "The outcome is unknown." : "The cluster could not do this.";
                 };
-        String reason =
-                answer.status() == HTTP_UNAVAILABLE && lacksNodes()
-                        ? TOO_FEW_NODES
-                        : answer.http()
-                                .refusal(answer.server().name())
-                                .replaceFirst("[^.]$", "$0.");
+        String reason = answer.http().refusal(answer.server().name()).replaceFirst("[^.]$", "$0.");
         return new KeysException(meaning + " " + reason);
     }
 
-    /**
-     * Converts the failure of a job on many keys to an exception. Its message says why the job
-     * failed and what to do, followed by the details from the client.
-     */
+    /** Converts the failure of a job on many keys to an exception with the client's reason. */
     public KeysException explain(ClientException failure) {
-        String meaning = lacksNodes() ? TOO_FEW_NODES : "The cluster could not do this.";
-        return new KeysException(meaning + " Details: " + failure.sentence());
-    }
-
-    private boolean lacksNodes() {
-        ClusterAvailability availability = poller.snapshot().availability();
-        return availability.spareForLists() < 0 || !availability.takesWrites();
+        return new KeysException("The cluster could not do this. " + failure.sentence());
     }
 }

@@ -59,9 +59,7 @@ public record ScenarioExchange(
                 sent.status() == 0
                         ? "no response"
                         : sent.status() + (outcome == null ? "" : " " + outcome.word());
-        // The node's explanation of a 412 is left out: it is advice for programmers, with a long
-        // version number.
-        return failure(key, request, status, sent.status() == 412 ? "" : sent.why());
+        return failure(key, request, status, sent.why());
     }
 
     /** Describes the response that failed a check. The operation is "read" or "write". */

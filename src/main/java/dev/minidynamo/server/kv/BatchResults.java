@@ -2,9 +2,13 @@ package dev.minidynamo.server.kv;
 
 import dev.minidynamo.api.BatchResponse;
 import dev.minidynamo.api.EncodedKey;
+import dev.minidynamo.api.KeyHeaders;
 import dev.minidynamo.api.RequestOutcome;
 import dev.minidynamo.api.SiblingValue;
 import dev.minidynamo.api.ValueFields;
+import dev.minidynamo.server.http.LocalNodeRingView;
+import dev.minidynamo.store.coordinator.RequiredQuorums;
+import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.extensions.batches.BatchListener;
@@ -49,13 +53,18 @@ final class BatchResults implements BatchListener {
             new Line(204, RequestOutcome.EXPIRED, null, null, null, List.of());
 
     private final BatchRequest request;
+    private final LocalNodeRingView ringView;
     private final Consumer<BatchResults> done;
     private final Line[] lines;
     private final Set<String> unheard = new TreeSet<>();
     private boolean anyComplete;
     private boolean mayHaveStored;
 
-    BatchResults(BatchRequest request, Consumer<BatchResults> done) {
+    /** Whether a line that was attempted was not strict. */
+    private boolean anySloppy;
+
+    BatchResults(BatchRequest request, LocalNodeRingView ringView, Consumer<BatchResults> done) {
+        this.ringView = ringView;
         this.request = request;
         this.done = done;
         this.lines = new Line[request.keys().size()];
@@ -65,6 +74,7 @@ final class BatchResults implements BatchListener {
     @Override
     public void onWritten(int index, WriteOutcome outcome) {
         int status = KeyResponses.status(outcome);
+        anySloppy |= !outcome.rounds().strict();
         mayHaveStored |=
                 !(outcome instanceof WriteOutcome.Rejected
                         || outcome instanceof WriteOutcome.Conflict);
@@ -80,7 +90,7 @@ final class BatchResults implements BatchListener {
                 new Line(
                         written ? 204 : status,
                         RequestOutcome.of(outcome),
-                        written ? null : FailureDetails.of(outcome),
+                        written ? null : FailureDetails.of(outcome, ringView.self()).detail(),
                         outcome instanceof WriteOutcome.Written(Version version, _)
                                 ? version
                                 : null,
@@ -98,8 +108,15 @@ final class BatchResults implements BatchListener {
                     case ReadOutcome.NotFound(Siblings replaced, _) -> replaced;
                     default -> null;
                 };
-        if (request.operations().get(index).options().complete()
-                && !(outcome instanceof ReadOutcome.Unavailable)) {
+        OperationOptions options = request.operations().get(index).options();
+        // A complete read reports its second half, which is never strict, so the settings decide.
+        anySloppy |=
+                !RequiredQuorums.ofRead(
+                                options,
+                                ringView.config(),
+                                ringView.ring().keepsSiblings(keyOf(index)))
+                        .strict();
+        if (options.complete() && !(outcome instanceof ReadOutcome.Unavailable)) {
             anyComplete = true;
             outcome.unheard().forEach(node -> unheard.add(node.value()));
         }
@@ -110,7 +127,7 @@ final class BatchResults implements BatchListener {
                         KeyResponses.status(outcome),
                         RequestOutcome.of(outcome),
                         outcome instanceof ReadOutcome.Unavailable failed
-                                ? FailureDetails.of(failed)
+                                ? FailureDetails.of(failed, ringView.self()).detail()
                                 : null,
                         values.size() == 1 ? values.getFirst().version() : null,
                         held == null ? null : ContextCodec.DEFAULT.ofRead(keyOf(index), held),
@@ -156,6 +173,11 @@ final class BatchResults implements BatchListener {
     }
 
     BufferedResponse toResponse() {
+        return withoutConsistency()
+                .header(KeyHeaders.CONSISTENCY, KeyResponses.consistency(!anySloppy));
+    }
+
+    private BufferedResponse withoutConsistency() {
         List<BatchResponse.Result> results =
                 IntStream.range(0, lines.length).mapToObj(this::json).toList();
         int[] failed = IntStream.range(0, lines.length).filter(i -> lines[i].failed()).toArray();

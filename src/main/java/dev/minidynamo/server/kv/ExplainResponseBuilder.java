@@ -1,5 +1,6 @@
 package dev.minidynamo.server.kv;
 
+import dev.minidynamo.api.CauseText;
 import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.ExplainResponse;
 import dev.minidynamo.api.KeyPlacement;
@@ -30,11 +31,11 @@ public final class ExplainResponseBuilder {
     /** The maximum total size of values in an answer; beyond it, only their length is shown. */
     private static final int MAX_SHOWN_BYTES = 64 * 1024;
 
-    private static final String WHY_FOUND = "the highest version among the answers wins";
-
     private final Ring ring;
+    private final NodeId self;
 
-    ExplainResponseBuilder(Ring ring) {
+    ExplainResponseBuilder(Ring ring, NodeId self) {
+        this.self = self;
         this.ring = ring;
     }
 
@@ -45,14 +46,13 @@ public final class ExplainResponseBuilder {
      * @param siblings the siblings of a key that keeps them
      */
     private record Result(
-            @Nullable String why,
             @Nullable Integer acknowledged,
             @Nullable Version version,
             List<Cell.Live> values,
             @Nullable Siblings siblings) {
 
-        Result(@Nullable String why, @Nullable Integer acknowledged) {
-            this(why, acknowledged, null, List.of(), null);
+        Result(@Nullable Integer acknowledged) {
+            this(acknowledged, null, List.of(), null);
         }
     }
 
@@ -60,25 +60,22 @@ public final class ExplainResponseBuilder {
         Result result =
                 switch (outcome) {
                     case WriteOutcome.Written written ->
-                            new Result(null, null, written.version(), List.of(), null);
-                    case WriteOutcome.Conflict conflict -> new Result(conflict.why(), null);
+                            new Result(null, written.version(), List.of(), null);
                     case WriteOutcome.ConditionFailed failed ->
-                            new Result(
-                                    FailureDetails.of(failed),
-                                    null,
-                                    failed.current(),
-                                    List.of(),
-                                    null);
-                    case WriteOutcome.Unsettled unsettled -> new Result(unsettled.why(), null);
-                    case WriteOutcome.Rejected rejected -> new Result(rejected.why(), null);
+                            new Result(null, failed.current(), List.of(), null);
+                    case WriteOutcome.Conflict _,
+                            WriteOutcome.Unsettled _,
+                            WriteOutcome.Rejected _ ->
+                            new Result(null);
                     case WriteOutcome.Indeterminate indeterminate ->
-                            new Result(null, indeterminate.acks());
-                    case WriteOutcome.DiskFull diskFull -> new Result(null, diskFull.acks());
+                            new Result(indeterminate.acks());
+                    case WriteOutcome.DiskFull diskFull -> new Result(diskFull.acks());
                 };
         return build(
                 request,
                 micros,
                 RequestOutcome.of(outcome),
+                CauseText.of(outcome, self),
                 result,
                 outcome.rounds(),
                 outcome.replicas());
@@ -88,26 +85,22 @@ public final class ExplainResponseBuilder {
         Result result =
                 switch (outcome) {
                     case ReadOutcome.Value(Cell.Live cell, _) ->
-                            new Result(WHY_FOUND, null, cell.version(), List.of(cell), null);
+                            new Result(null, cell.version(), List.of(cell), null);
                     case ReadOutcome.Several(Siblings siblings, List<Cell.Live> alive, _) ->
+                            new Result(null, alive.getLast().version(), alive, siblings);
+                    case ReadOutcome.NotFound(Cell winner, _) ->
                             new Result(
-                                    "these values are concurrent: no write has replaced them",
                                     null,
-                                    alive.getLast().version(),
-                                    alive,
-                                    siblings);
-                    case ReadOutcome.NotFound(Cell winner, _) -> {
-                        Version version = winner == null ? null : winner.version();
-                        String why = whyNotFound(winner);
-                        yield new Result(why, null, version, List.of(), null);
-                    }
-                    case ReadOutcome.Unavailable unavailable ->
-                            new Result(unavailable.why(), unavailable.answered());
+                                    winner == null ? null : winner.version(),
+                                    List.of(),
+                                    null);
+                    case ReadOutcome.Unavailable unavailable -> new Result(unavailable.answered());
                 };
         return build(
                 request,
                 micros,
                 RequestOutcome.of(outcome),
+                CauseText.of(outcome, self),
                 result,
                 outcome.rounds(),
                 outcome.replicas());
@@ -117,6 +110,7 @@ public final class ExplainResponseBuilder {
             KeyRequest request,
             long micros,
             RequestOutcome outcome,
+            String why,
             Result result,
             ReplicaAnswersReport rounds,
             List<ReplicaAnswer> replicas) {
@@ -136,7 +130,7 @@ public final class ExplainResponseBuilder {
                 micros,
                 rounds.waitedMicros() == 0 ? null : (Long) rounds.waitedMicros(),
                 outcome,
-                result.why(),
+                why,
                 result.acknowledged(),
                 single == null ? null : single.contentType(),
                 single == null && isShown ? null : (Long) bytes,
@@ -190,15 +184,6 @@ public final class ExplainResponseBuilder {
             String name, @Nullable String subject, ReplicaAnswersReport.Round round) {
         return new ExplainResponse.Round(
                 name, subject, round.required(), KeyResponses.replicas(round.replicas()));
-    }
-
-    private static String whyNotFound(@Nullable Cell winner) {
-        return switch (winner) {
-            case null -> "no replica that answered has the key";
-            case Cell.Tombstone _ -> "the newest version is a delete";
-            case Cell.Live _ -> "the newest version has expired";
-            case Siblings _ -> "all values have been deleted or have expired";
-        };
     }
 
     private static List<String> nodesThatAnswered(

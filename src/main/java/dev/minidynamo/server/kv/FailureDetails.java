@@ -1,100 +1,71 @@
 package dev.minidynamo.server.kv;
 
+import dev.minidynamo.api.CauseText;
+import dev.minidynamo.store.coordinator.operation.DecidingCause;
+import dev.minidynamo.store.coordinator.operation.Exclusion;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswer;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.extensions.batches.BatchListener;
-import dev.minidynamo.store.extensions.lists.ListOutcome;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.web.ProblemException;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
-import java.util.Objects;
 
 /**
- * Creates the field {@code detail} for an operation that has failed. Each text says what happened,
- * and then what the client or the operator can do about it.
+ * The texts for an operation that has failed.
+ *
+ * @param why what has decided the operation, in the words of {@link CauseText}
+ * @param advice what the client or the operator can do about it; empty if {@code why} says that
  */
-final class FailureDetails {
+record FailureDetails(String why, String advice) {
 
     private static final String CHECK_NODES =
-            "if the error persists, check the nodes with \"mini-dynamo status\"";
+            "If the error persists, check the nodes with \"mini-dynamo status\".";
 
     private static final String REPEAT_CONDITION =
-            "retry with the same condition; if the retry gets 412, read the key to see whether it"
-                    + " has your value";
+            "Retry with the same condition. If the retry gets 412, read the key to see whether it"
+                    + " has your value.";
 
-    private FailureDetails() {}
-
-    static String of(ReadOutcome.Unavailable read) {
-        return ofRead(read.why(), read.answered(), read.needed())
-                + advice(read.advice(), read.replicas());
+    /** Returns the field {@code detail}. */
+    String detail() {
+        return advice.isEmpty() ? why : why + " " + advice;
     }
 
-    static String of(ListOutcome.Unavailable list) {
-        return ofRead(list.why(), list.answered(), list.needed())
-                + advice(list.advice(), List.of());
+    /** Returns the error with both texts; the status 503 also tells the client to try again. */
+    ProblemException toProblem(int status) {
+        return (status == 503
+                        ? ProblemException.retryLater(detail())
+                        : new ProblemException(status, detail()))
+                .with("why", why);
     }
 
-    static String of(WriteOutcome write) {
-        return switch (write) {
-            case WriteOutcome.Written _ -> throw new IllegalArgumentException("it has not failed");
-            case WriteOutcome.Conflict conflict -> conflict.why();
-            case WriteOutcome.ConditionFailed failed ->
-                    failed.current() == null
-                            ? "the condition is false, so nothing was changed: the key has no"
-                                    + " value; if you want to create it, send a PUT with"
-                                    + " If-None-Match: *"
-                            : "the condition is false, so nothing was changed: the key has a value"
-                                    + " with the version "
-                                    + failed.current()
-                                    + "; to change that value, read it, and send its ETag in"
-                                    + " If-Match";
-            case WriteOutcome.Unsettled unsettled ->
-                    "the write may have taken effect, or may do so later: "
-                            + unsettled.why()
-                            + lastingRefusal(write.replicas())
-                            + "; "
-                            + REPEAT_CONDITION;
-            case WriteOutcome.Rejected rejected ->
-                    (hasRoundsOfCondition(rejected)
-                                    ? "the write has not taken effect, and never will: "
-                                    : "no replica has stored the write: ")
-                            + rejected.why()
-                            + advice(rejected.advice(), write.replicas());
-            case WriteOutcome.Indeterminate failed ->
-                    "too few replicas acknowledged the write (%d acknowledged, W=%d), but it may still become visible%s; %s"
-                            .formatted(
-                                    failed.acks(),
-                                    failed.needed(),
-                                    lastingRefusal(write.replicas()),
-                                    howToRetry(failed.repeatWith()));
-            case WriteOutcome.DiskFull failed -> ofFullReplicas(failed);
-        };
+    static FailureDetails of(DecidingCause cause, NodeId coordinator) {
+        return new FailureDetails(CauseText.of(cause, coordinator), advice(cause, List.of()));
     }
 
-    /**
-     * Whether the write has gone through the rounds of a conditional write. In these rounds,
-     * replicas also acknowledge a ballot, or the value of an earlier write. So they may have stored
-     * something even if this write was rejected.
-     */
-    private static boolean hasRoundsOfCondition(WriteOutcome write) {
-        return !write.rounds().steps().isEmpty();
+    static FailureDetails of(ReadOutcome.Unavailable read, NodeId coordinator) {
+        return new FailureDetails(
+                CauseText.of(read, coordinator), advice(read.cause(), read.replicas()));
     }
 
-    /**
-     * Describes a write that has failed because replicas are full. A conditional delete needs space
-     * too, so the client of a conditional write is told to delete keys without a condition.
-     */
-    private static String ofFullReplicas(WriteOutcome.DiskFull write) {
-        boolean conditional = hasRoundsOfCondition(write);
-        return "too few replicas have space (%s), but the write may still become visible; %s, or give the full nodes more disk space or heap; then %s"
-                .formatted(
-                        whyFull(write.replicas()),
-                        conditional ? "delete keys without a condition" : "delete keys",
-                        conditional ? REPEAT_CONDITION : howToRetry(write.repeatWith()));
+    static FailureDetails of(WriteOutcome write, NodeId coordinator) {
+        String advice =
+                switch (write) {
+                    case WriteOutcome.Written _ ->
+                            throw new IllegalArgumentException("it has not failed");
+                    case WriteOutcome.Conflict _ -> "";
+                    case WriteOutcome.ConditionFailed _, WriteOutcome.Rejected _ ->
+                            advice(write.cause(), write.replicas());
+                    case WriteOutcome.Unsettled _ -> REPEAT_CONDITION;
+                    case WriteOutcome.Indeterminate failed -> howToRetry(failed.repeatWith());
+                    case WriteOutcome.DiskFull failed -> howToMakeRoom(failed);
+                };
+        return new FailureDetails(CauseText.of(write, coordinator), advice);
     }
 
     static String of(BatchListener.Skip reason) {
@@ -109,62 +80,70 @@ final class FailureDetails {
         return why + "; send this line again in another batch";
     }
 
-    private static String ofRead(String why, int answered, int needed) {
-        return "%s (%d answered, R=%d)".formatted(why, answered, needed);
+    /** Returns the advice for an operation that has changed nothing. */
+    private static String advice(DecidingCause cause, List<ReplicaAnswer> replicas) {
+        return switch (cause) {
+            case DecidingCause.ConditionFalse failed ->
+                    failed.current() == null
+                            ? "If you want to create the key, send a PUT with If-None-Match: *."
+                            : "The value has the version "
+                                    + failed.current()
+                                    + ". To change it, read it, and send its ETag in If-Match.";
+            case DecidingCause.NotStrict notStrict -> howToAllowCondition(notStrict.reason());
+            case DecidingCause.Starting _ -> "";
+            case DecidingCause.OfKey ofKey -> advice(ofKey.cause(), replicas);
+            case DecidingCause.Plain.CONTENDED ->
+                    "Retry after a short pause, or with a longer timeout.";
+            case DecidingCause.Quorum _ when anyRefused(replicas, Reply.Reason.CLOCK_AHEAD) ->
+                    "Synchronise the clocks of the nodes, and then retry.";
+            case DecidingCause.Quorum _ when hasLastingRefusal(replicas) -> CHECK_NODES;
+            case DecidingCause.Quorum quorum when isAnyCatchingUp(quorum) ->
+                    "Retry later. " + CHECK_NODES;
+            default -> "Retry, if possible at another node. " + CHECK_NODES;
+        };
     }
 
-    /** Returns the end of the text for an operation that has changed nothing. */
-    private static String advice(@Nullable String ofStore, List<ReplicaAnswer> replicas) {
-        if (ofStore != null) {
-            return "; " + ofStore;
-        }
-        if (anyRefused(replicas, Reply.Reason.CLOCK_AHEAD)) {
-            return "; synchronise the clocks of the nodes, and then retry";
-        }
-        String refusal = lastingRefusal(replicas);
-        if (!refusal.isEmpty()) {
-            return refusal + "; " + CHECK_NODES;
-        }
-        return anyRefused(replicas, Reply.Reason.NOT_SYNCHRONISED)
-                ? "; a replica is still catching up, so retry later; " + CHECK_NODES
-                : "; retry, if possible at another node; " + CHECK_NODES;
+    private static String howToAllowCondition(DecidingCause.NotStrict.Reason reason) {
+        return switch (reason) {
+            case KEEPS_SIBLINGS ->
+                    "Send the Dynamo-Context of your read instead, or use a key whose prefix is"
+                            + " not listed under \"siblings\" in nodes.json.";
+            case SLOPPY_MODE -> "Leave out mode=sloppy.";
+            case QUORUMS_DO_NOT_OVERLAP -> "Raise r or w in nodes.json.";
+            case W_TOO_LOW -> "Leave out w, or raise it.";
+        };
     }
 
     /**
-     * Returns a clause with the cause of a {@linkplain Reply#isLastingRefusal lasting refusal}, or
-     * an empty text.
+     * A conditional delete needs space too, so its client is told to delete without a condition.
      */
-    private static String lastingRefusal(List<ReplicaAnswer> replicas) {
-        return replicas.stream()
-                .filter(replica ->
-                        replica.refusal() != null && replica.refusal().isLastingRefusal())
-                .map(replica -> "; " + causeAt(replica))
-                .findFirst()
-                .orElse("");
+    private static String howToMakeRoom(WriteOutcome.DiskFull write) {
+        boolean conditional = !write.rounds().steps().isEmpty();
+        return (conditional ? "Delete keys without a condition" : "Delete keys")
+                + ", or give the full nodes more disk space or heap. "
+                + (conditional ? REPEAT_CONDITION : howToRetry(write.repeatWith()));
     }
 
-    private static String causeAt(ReplicaAnswer replica) {
-        return "at " + replica.node() + ", " + Objects.requireNonNull(replica.refusal()).detail();
+    /** If the key keeps siblings, a retry without the context could add the value a second time. */
+    private static String howToRetry(@Nullable Siblings retryContext) {
+        return retryContext == null
+                ? "You can retry, which counts as a second write."
+                : "Retry with the Dynamo-Context of this response, so that the retry replaces this"
+                        + " write.";
     }
 
     private static boolean anyRefused(List<ReplicaAnswer> replicas, Reply.Reason reason) {
         return replicas.stream().anyMatch(replica -> replica.isRefusal(reason));
     }
 
-    /** If the key keeps siblings, a retry without the context could add the value a second time. */
-    private static String howToRetry(@Nullable Siblings retryContext) {
-        return retryContext == null
-                ? "you can retry, which counts as a second write"
-                : "retry with the Dynamo-Context of this response, so that the retry replaces this"
-                        + " write";
+    private static boolean hasLastingRefusal(List<ReplicaAnswer> replicas) {
+        return replicas.stream()
+                .anyMatch(node -> node.refusal() != null && node.refusal().isLastingRefusal());
     }
 
-    /** Returns the first replica that has no space, with the reason that it gave. */
-    private static String whyFull(List<ReplicaAnswer> replicas) {
-        return replicas.stream()
-                .filter(replica -> replica.isRefusal(Reply.Reason.DISK_FULL))
-                .map(FailureDetails::causeAt)
-                .findFirst()
-                .orElse("the disk is full");
+    private static boolean isAnyCatchingUp(DecidingCause.Quorum quorum) {
+        return quorum.votes().stream()
+                .anyMatch(vote ->
+                        Exclusion.of(Exclusion.Reason.CATCHING_UP).equals(vote.exclusion()));
     }
 }

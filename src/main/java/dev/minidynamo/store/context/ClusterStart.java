@@ -2,8 +2,6 @@ package dev.minidynamo.store.context;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.function.BiConsumer;
-
 /** Says what a node that is empty, or has a copied or foreign folder, waits for at its start. */
 public interface ClusterStart {
 
@@ -52,15 +50,5 @@ public interface ClusterStart {
     /** Whether a request that has failed, and has this much time left, should be repeated. */
     default boolean allowsRetry(long remainingMillis) {
         return isUnderWay() && remainingMillis > 2 * RETRY_MILLIS;
-    }
-
-    /** Passes the obstacle to {@code fail} or, if there is none, the reason without advice. */
-    default void explain(String reason, BiConsumer<String, @Nullable String> fail) {
-        Obstacle obstacle = refusal() == null ? obstacle() : refusal();
-        if (obstacle == null) {
-            fail.accept(reason, null);
-        } else {
-            fail.accept(obstacle.why, obstacle.advice);
-        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.minidynamo.store.coordinator;
 
 import dev.minidynamo.store.context.NodeContext;
+import dev.minidynamo.store.coordinator.operation.DecidingCause;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport;
@@ -60,7 +61,7 @@ final class CompleteGet {
         runner.run(
                 round,
                 () -> answer(outcomeOf(round)),
-                () -> answer(failure("not all members have answered", round)));
+                () -> answer(failure(unheardIn(round).asCause(ring), round)));
     }
 
     private ReadOutcome outcomeOf(SweepRound round) {
@@ -70,20 +71,24 @@ final class CompleteGet {
                         ring.keepsSiblings(key),
                         versionSource.nowMillis(),
                         report(round));
+        DecidingCause refusal = unheardIn(round).refusal(ring, failureDetector::isUp);
+        return refusal == null ? outcome : failure(refusal, round);
+    }
+
+    private UnheardMembers unheardIn(SweepRound round) {
         UnheardMembers unheard = new UnheardMembers();
         for (RoundParticipant node : round.participants) {
             if (!node.hasReportedCopy()) {
                 unheard.add(node.id, node.failedWith, failureDetector.isFull(node.id));
             }
         }
-        String refusal = unheard.refusal(ring, failureDetector::isUp);
-        return refusal == null ? outcome : failure(refusal, round);
+        return unheard;
     }
 
-    private ReadOutcome failure(String why, SweepRound round) {
+    private ReadOutcome failure(DecidingCause cause, SweepRound round) {
         int answered =
                 (int) round.participants.stream().filter(RoundParticipant::hasReportedCopy).count();
-        return new ReadOutcome.Unavailable(why, answered, options.quorum(), report(round));
+        return new ReadOutcome.Unavailable(cause, answered, options.quorum(), report(round));
     }
 
     private static ReplicaAnswersReport report(SweepRound round) {

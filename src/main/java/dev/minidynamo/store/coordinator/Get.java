@@ -1,6 +1,7 @@
 package dev.minidynamo.store.coordinator;
 
-import dev.minidynamo.store.coordinator.operation.BytesInFlight;
+import dev.minidynamo.store.coordinator.operation.DecidingCause;
+import dev.minidynamo.store.coordinator.operation.DecidingCause.Stage;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport;
@@ -69,7 +70,7 @@ final class Get {
 
     void start() {
         if (runner.memory().isNodeFull()) {
-            reject(BytesInFlight.OVERLOADED);
+            reject(DecidingCause.Plain.OVERLOADED);
         } else {
             read();
         }
@@ -88,7 +89,10 @@ final class Get {
         runner.run(
                 readRound,
                 this::writeBackIfStrict,
-                () -> runner.failOrRetry(readRound.whyFailed(), this::reject));
+                () ->
+                        runner.failOrRetry(
+                                readRound.failure(Stage.READ, options.timeoutMillis()),
+                                this::reject));
     }
 
     // ---- 2. bring W replicas up to date
@@ -100,19 +104,14 @@ final class Get {
             WriteRound round = new WriteRound(write, replicas, quorums.w(), readRound);
             if (round.state() != VoteCount.State.REACHED) {
                 writeRound = round;
-                runner.run(round, () -> answerWith(newest), () -> reject(whyWriteFailed(round)));
+                runner.run(
+                        round,
+                        () -> answerWith(newest),
+                        () -> reject(round.failure(Stage.WRITE_BACK, options.timeoutMillis())));
                 return;
             }
         }
         answerWith(newest);
-    }
-
-    private String whyWriteFailed(WriteRound round) {
-        return "only "
-                + round.filled()
-                + " of "
-                + quorums.w()
-                + " replicas could be brought to hold the newest value";
     }
 
     // ---- 3. answer the client
@@ -121,14 +120,8 @@ final class Get {
         answer(ReadOutcome.of(newest, quorums.siblings(), versionSource.nowMillis(), report()));
     }
 
-    private void reject(String reason) {
-        reject(reason, null);
-    }
-
-    private void reject(String reason, @Nullable String advice) {
-        answer(
-                new ReadOutcome.Unavailable(
-                        reason, advice, readRound.answered(), quorums.r(), report()));
+    private void reject(DecidingCause cause) {
+        answer(new ReadOutcome.Unavailable(cause, readRound.answered(), quorums.r(), report()));
     }
 
     private void answer(ReadOutcome outcome) {

@@ -1,6 +1,7 @@
 package dev.minidynamo.store.coordinator;
 
-import dev.minidynamo.store.coordinator.operation.BytesInFlight;
+import dev.minidynamo.store.coordinator.operation.DecidingCause;
+import dev.minidynamo.store.coordinator.operation.DecidingCause.Stage;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
@@ -82,7 +83,7 @@ sealed class Put permits SiblingPut {
 
     final void start() {
         if (runner.memory().isNodeFull()) {
-            reject(BytesInFlight.OVERLOADED);
+            reject(DecidingCause.Plain.OVERLOADED);
         } else {
             runner.memory().add(key.bytes().length + (value == null ? 0 : value.bytes().length));
             readIfNeeded();
@@ -111,7 +112,7 @@ sealed class Put permits SiblingPut {
             runner.run(
                     round,
                     this::writeIfReachable,
-                    () -> runner.failOrRetry(round.whyFailed(), this::reject));
+                    () -> runner.failOrRetry(whyVersionsAreMissing(round), this::reject));
         } else {
             writeIfReachable();
         }
@@ -121,7 +122,7 @@ sealed class Put permits SiblingPut {
 
     final void writeIfReachable() {
         if (replicas.reachableCopies() < quorums.w()) {
-            runner.failOrRetry(ReadRound.TOO_FEW_REACHABLE, this::reject);
+            runner.failOrRetry(outOfReach(), this::reject);
         } else if (cell != null) {
             sendToReplicas(cell);
         } else {
@@ -168,31 +169,40 @@ sealed class Put permits SiblingPut {
 
     // ---- errors
 
+    private DecidingCause outOfReach() {
+        return replicas.outOfReach(Stage.WRITE, quorums.w(), options.timeoutMillis());
+    }
+
+    /** If W is out of reach too, that is the cause: more answers would not have helped. */
+    private DecidingCause whyVersionsAreMissing(ReadRound round) {
+        return replicas.reachableCopies() < quorums.w()
+                ? outOfReach()
+                : round.failure(Stage.VERSIONS, options.timeoutMillis());
+    }
+
     private WriteOutcome failureOf(WriteRound round) {
+        DecidingCause cause = round.failure(Stage.WRITE, options.timeoutMillis());
         if (round.isDeclinedByAll() && !mayBeStored) {
-            return round.withdraw(report());
+            return round.withdraw(cause, report());
         }
         return round.hasFullDisk()
                 ? new WriteOutcome.DiskFull(
-                        round.filled(), quorums.w(), contextForRetry(), report())
-                : indeterminate(round.filled());
-    }
-
-    private void reject(String reason) {
-        reject(reason, null);
+                        cause, round.filled(), quorums.w(), contextForRetry(), report())
+                : indeterminate(cause, round.filled());
     }
 
     /** Ends a write that was not sent to the replicas of the current ring. */
-    private void reject(String reason, @Nullable String advice) {
+    private void reject(DecidingCause cause) {
         answer(
                 mayBeStored
-                        ? indeterminate(0)
+                        ? indeterminate(cause, 0)
                         : new WriteOutcome.Rejected(
-                                reason, advice, replicas.reachableCopies(), quorums.w(), report()));
+                                cause, replicas.reachableCopies(), quorums.w(), report()));
     }
 
-    private WriteOutcome indeterminate(int acks) {
-        return new WriteOutcome.Indeterminate(acks, quorums.w(), contextForRetry(), report());
+    private WriteOutcome indeterminate(DecidingCause cause, int acks) {
+        return new WriteOutcome.Indeterminate(
+                cause, acks, quorums.w(), contextForRetry(), report());
     }
 
     /** Returns the context that a client needs to repeat the write, or null if it needs none. */

@@ -1,6 +1,9 @@
 package dev.minidynamo.store.coordinator;
 
 import dev.minidynamo.store.coordinator.operation.BytesInFlight;
+import dev.minidynamo.store.coordinator.operation.DecidingCause;
+import dev.minidynamo.store.coordinator.operation.DecidingCause.Stage;
+import dev.minidynamo.store.coordinator.operation.Exclusion;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswer.Kind;
 import dev.minidynamo.store.coordinator.operation.VoteCount;
 import dev.minidynamo.store.model.Cell;
@@ -9,7 +12,6 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
-import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.version.CellMerge;
 
@@ -44,8 +46,6 @@ import java.util.function.Predicate;
  * missing. {@code FullOwnerRule} exempts clusters without fallbacks.
  */
 public final class ReadRound extends RequestRound {
-
-    static final String TOO_FEW_REACHABLE = "too few of the key's replicas can be reached";
 
     private final Key key;
     private final ReplicaSelector replicas;
@@ -208,6 +208,20 @@ public final class ReadRound extends RequestRound {
         return node.hasReportedCopy() && (node.isOwner() || counts(node));
     }
 
+    @Override
+    Exclusion whyNotCounted(RoundParticipant node) {
+        if (!node.hasReportedCopy()) {
+            return super.whyNotCounted(node);
+        }
+        if (witnesses.contains(node)) {
+            return Exclusion.of(Exclusion.Reason.WITNESS);
+        }
+        return Exclusion.of(
+                node.cell == null && !foundValue()
+                        ? Exclusion.Reason.NO_HINT
+                        : Exclusion.Reason.BEFORE_OWNERS);
+    }
+
     private boolean counts(RoundParticipant fallback) {
         return fallbacksCount()
                 && !witnesses.contains(fallback)
@@ -256,34 +270,24 @@ public final class ReadRound extends RequestRound {
         return participants.stream().anyMatch(node -> node.answer == Kind.PENDING);
     }
 
-    /** Returns the reason for the client if the round has failed. */
-    public String whyFailed() {
+    /**
+     * Returns why the round has failed.
+     *
+     * @param stage the purpose of the round in its request
+     */
+    public DecidingCause failure(Stage stage, long timeoutMillis) {
         if (count(node -> BytesInFlight.NO_MEMORY.equals(node.failedWith)) > 0) {
-            return BytesInFlight.OVERLOADED;
+            return DecidingCause.Plain.OVERLOADED;
         }
-        for (RoundParticipant node : participants) {
-            String cause = specificCause(node.failedWith);
-            if (cause != null) {
-                return "too few of the key's replicas answer; at " + node.id + ", " + cause;
-            }
-        }
-        if (count(node -> node.refusal == Reason.NOT_SYNCHRONISED) > 0) {
-            return "too few of the key's replicas may answer yet";
-        }
-        return isExpired() || count(RoundParticipant::isLate) > 0
-                ? "too few of the key's replicas answered in time"
-                : TOO_FEW_REACHABLE;
-    }
-
-    /** Returns the cause in a refusal, unless the node is only behind, late or on another ring. */
-    private static @Nullable String specificCause(@Nullable Reply reply) {
-        if (!(reply instanceof Reply.Refused(Reason reason, String detail))) {
-            return null;
-        }
-        return switch (reason) {
-            case NOT_SYNCHRONISED, DEADLINE_PASSED, RING_MISMATCH -> null;
-            default -> detail;
-        };
+        // A strict read that finds no copy needs more answers. That decides only if R is within
+        // reach.
+        boolean needsMore = newest == null && neededIfMissing > needed && mayCount() >= needed;
+        int required = needsMore ? neededIfMissing : needed;
+        Stage decisive = needsMore && stage == Stage.READ ? Stage.READ_OF_NOTHING : stage;
+        boolean unanswered = count(node -> node.hasReportedCopy() || node.failedWith != null) == 0;
+        return unanswered && replicas.reachableCopies() < required
+                ? replicas.outOfReach(decisive, required, timeoutMillis)
+                : replicas.missedQuorum(decisive, required, report().votes(), timeoutMillis);
     }
 
     // ---- what the replicas hold

@@ -1,5 +1,6 @@
 package dev.minidynamo.store.coordinator;
 
+import dev.minidynamo.store.coordinator.operation.Exclusion;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswer;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswer.Kind;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport;
@@ -56,6 +57,11 @@ public abstract sealed class RequestRound permits ReadRound, WriteRound, SweepRo
     /** Whether the answer of a node counts toward the quorum. */
     abstract boolean isCounted(RoundParticipant participant);
 
+    /** Returns the reason for a node whose answer does not count. */
+    Exclusion whyNotCounted(RoundParticipant participant) {
+        return participant.whyNoAnswer(expired);
+    }
+
     /** Returns the part of a received cell that has to stay in memory. */
     Cell neededPartOf(Cell found) {
         return found;
@@ -110,7 +116,7 @@ public abstract sealed class RequestRound permits ReadRound, WriteRound, SweepRo
     public final ReplicaAnswersReport.Round report() {
         List<ReplicaAnswer> answers = new ArrayList<>(participants.size());
         for (RoundParticipant node : participants) {
-            answers.add(node.report(answerOf(node), isCounted(node)));
+            answers.add(node.report(answerOf(node), isCounted(node) ? null : whyNotCounted(node)));
         }
         return new ReplicaAnswersReport.Round(needed, answers);
     }
@@ -124,7 +130,9 @@ public abstract sealed class RequestRound permits ReadRound, WriteRound, SweepRo
         if (read == null && write == null) {
             List<ReplicaAnswer> owners =
                     replicas.participants().stream()
-                            .map(owner -> owner.report(owner.answer, /* counted= */ false))
+                            .map(owner ->
+                                    owner.report(
+                                            owner.answer, owner.whyNoAnswer(/* timedOut= */ false)))
                             .toList();
             return new ReplicaAnswersReport(
                     strict,

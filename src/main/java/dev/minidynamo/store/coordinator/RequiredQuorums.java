@@ -26,7 +26,7 @@ public record RequiredQuorums(int r, int w, boolean strict, boolean siblings) {
         return new RequiredQuorums(meetsAllWrites, options.quorum(), strict, siblings);
     }
 
-    static RequiredQuorums ofRead(
+    public static RequiredQuorums ofRead(
             OperationOptions options, ClusterConfig cluster, boolean siblings) {
         boolean strict = isStrict(options, cluster.w(), cluster, siblings);
         return new RequiredQuorums(options.quorum(), cluster.w(), strict, siblings);

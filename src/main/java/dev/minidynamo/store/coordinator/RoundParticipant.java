@@ -1,5 +1,6 @@
 package dev.minidynamo.store.coordinator;
 
+import dev.minidynamo.store.coordinator.operation.Exclusion;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswer;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswer.Kind;
 import dev.minidynamo.store.model.Cell;
@@ -54,10 +55,10 @@ final class RoundParticipant {
     boolean hintAttempted;
 
     /**
-     * Whether the coordinator or another owner keeps a hint for this owner that does not count
-     * toward W; see {@link WriteRound}.
+     * The node that keeps a hint for this owner which does not count toward W, or null; see {@link
+     * WriteRound}.
      */
-    boolean hasUncountedHint;
+    @Nullable NodeId uncountedHintHolder;
 
     RoundParticipant(NodeId id, NodeId owner) {
         this.id = id;
@@ -92,13 +93,6 @@ final class RoundParticipant {
 
     boolean hasFailed() {
         return answer == Kind.DOWN || answer == Kind.REFUSED || answer == Kind.FAILED;
-    }
-
-    /** Whether the node has not answered this request, or those queued before it, in time. */
-    boolean isLate() {
-        return failure == Reply.Failure.TIMEOUT
-                || failure == Reply.Failure.NOT_SENT
-                || refusal == Reason.DEADLINE_PASSED;
     }
 
     /** Whether the node certainly has not stored the write, and will not do so. */
@@ -145,7 +139,19 @@ final class RoundParticipant {
         }
     }
 
-    ReplicaAnswer report(Kind reported, boolean counted) {
+    /** Returns why a node that has not carried out the request does not count. */
+    Exclusion whyNoAnswer(boolean timedOut) {
+        if (failedWith != null) {
+            return Exclusion.ofFailure(failedWith);
+        }
+        return switch (answer) {
+            case DOWN -> Exclusion.of(Exclusion.Reason.UNREACHABLE);
+            case UNASKED -> Exclusion.of(Exclusion.Reason.UNASKED);
+            default -> timedOut ? Exclusion.of(Exclusion.Reason.SILENT) : Exclusion.PENDING;
+        };
+    }
+
+    ReplicaAnswer report(Kind reported, @Nullable Exclusion exclusion) {
         NodeId standsInFor = isOwner() ? null : owner;
         return new ReplicaAnswer(
                 id,
@@ -153,7 +159,8 @@ final class RoundParticipant {
                 reported,
                 version,
                 cell instanceof Siblings held ? versionsOf(held.values()) : null,
-                counted,
+                exclusion == null,
+                exclusion,
                 elapsedNanos / 1_000,
                 refusal != null && failedWith instanceof Reply.Refused refused ? refused : null,
                 detail);

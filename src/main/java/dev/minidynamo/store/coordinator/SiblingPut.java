@@ -1,5 +1,6 @@
 package dev.minidynamo.store.coordinator;
 
+import dev.minidynamo.store.coordinator.operation.DecidingCause;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
@@ -46,7 +47,7 @@ final class SiblingPut extends Put {
         } else if (cell != null) {
             writeIfReachable();
         } else if (versionSource.isTooFarAhead(context.version())) {
-            answer(new Conflict(Conflict.FOREIGN_CONTEXT, report()));
+            answer(new Conflict(DecidingCause.Plain.FOREIGN_CONTEXT, report()));
         } else {
             versionSource.observe(context.version());
             findChain();

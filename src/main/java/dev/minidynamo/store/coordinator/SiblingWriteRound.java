@@ -1,5 +1,6 @@
 package dev.minidynamo.store.coordinator;
 
+import dev.minidynamo.store.coordinator.operation.DecidingCause;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswer.Kind;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
@@ -10,8 +11,6 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
@@ -42,8 +41,8 @@ final class SiblingWriteRound extends WriteRound {
     private final DotChainCache chains;
     private Hints hints = Hints.UNDECIDED;
 
-    /** What the client must do before the owners accept its write; null if none has refused it. */
-    private @Nullable String conflict;
+    /** Whether an owner has refused the write until its client has read the key. */
+    private boolean conflict;
 
     SiblingWriteRound(Key key, Cell cell, ReplicaSelector replicas, int w, DotChainCache chains) {
         super(
@@ -68,10 +67,7 @@ final class SiblingWriteRound extends WriteRound {
 
     @Override
     List<RoundAction> onReply(RoundParticipant from, Reply reply, long nowNanos) {
-        if (reply instanceof Reply.Refused(Reason reason, String why)
-                && reason == Reason.CONFLICT) {
-            conflict = why;
-        }
+        conflict |= reply.isRefusal(Reason.CONFLICT);
         return super.onReply(from, reply, nowNanos);
     }
 
@@ -82,7 +78,7 @@ final class SiblingWriteRound extends WriteRound {
                 hints = Hints.ALLOWED;
                 chains.update(
                         write.key(), known -> known.hasHints() ? known.withoutHints() : known);
-            } else if (conflict == null
+            } else if (!conflict
                     && participants.stream().allMatch(SiblingWriteRound::cannotTakeWrite)) {
                 hints = decideAlone();
             }
@@ -111,16 +107,12 @@ final class SiblingWriteRound extends WriteRound {
     }
 
     @Override
-    WriteOutcome withdraw(ReplicaAnswersReport rounds) {
+    WriteOutcome withdraw(DecidingCause cause, ReplicaAnswersReport rounds) {
         chains.update(write.key(), known -> known.withdraw(write.cell().version()));
         if (hints == Hints.OVER_LIMIT) {
-            String why =
-                    "no owner of the key can be reached, and the values that wait for them would"
-                            + " fill it";
-            return new WriteOutcome.Rejected(why, 0, needed, rounds);
+            return new WriteOutcome.Rejected(
+                    DecidingCause.Plain.HINTS_FILL_CART, 0, needed, rounds);
         }
-        return conflict == null
-                ? super.withdraw(rounds)
-                : new WriteOutcome.Conflict(conflict, rounds);
+        return conflict ? new WriteOutcome.Conflict(cause, rounds) : super.withdraw(cause, rounds);
     }
 }

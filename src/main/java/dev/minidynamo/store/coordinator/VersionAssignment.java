@@ -1,7 +1,9 @@
 package dev.minidynamo.store.coordinator;
 
+import dev.minidynamo.store.coordinator.operation.DecidingCause;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.version.ClockLead;
 import dev.minidynamo.store.version.VersionSource;
 
 import java.util.function.Consumer;
@@ -32,28 +34,26 @@ public final class VersionAssignment {
     }
 
     /** Passes on a new version, or the reason why there is none, unless the ring changes first. */
-    public void run(Consumer<Version> assigned, Consumer<String> refused) {
+    public void run(Consumer<Version> assigned, Consumer<DecidingCause> refused) {
         if (runner.deadline().hasPassed()) {
-            refused.accept("the request timed out before the write could be sent");
+            refused.accept(DecidingCause.Plain.TIMED_OUT_UNSENT);
         } else {
             awaitVersion(assigned, refused);
         }
     }
 
-    private void awaitVersion(Consumer<Version> assigned, Consumer<String> refused) {
-        String refusal = versionSource.refusal();
-        if (refusal != null) {
-            refused.accept(refusal);
+    private void awaitVersion(Consumer<Version> assigned, Consumer<DecidingCause> refused) {
+        ClockLead lead = versionSource.refusal();
+        if (lead != null) {
+            refused.accept(new DecidingCause.ClockAhead(lead));
         } else if (runner.deadline().hasPassed()) {
-            refused.accept(
-                    "this node does not yet know the other nodes' clocks, or has yet to store a"
-                            + " bound for its timestamps; both take a few seconds after a start");
+            refused.accept(DecidingCause.Plain.NO_VERSION_YET);
         } else {
             Version version = versionSource.next();
             if (version == null) {
                 runner.retryAfter(RETRY_MILLIS, () -> awaitVersion(assigned, refused));
             } else if (options.hasDeadline() && lateMillis(version) > 0) {
-                refused.accept("its deadline passed " + lateMillis(version) + " ms ago");
+                refused.accept(new DecidingCause.DeadlinePassed(lateMillis(version)));
             } else {
                 assigned.accept(version);
             }

@@ -1,5 +1,8 @@
 package dev.minidynamo.store.coordinator;
 
+import dev.minidynamo.store.coordinator.operation.DecidingCause;
+import dev.minidynamo.store.coordinator.operation.DecidingCause.Stage;
+import dev.minidynamo.store.coordinator.operation.Exclusion;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswer.Kind;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport;
 import dev.minidynamo.store.coordinator.operation.VoteCount;
@@ -93,7 +96,9 @@ public sealed class WriteRound extends RequestRound permits SiblingWriteRound {
     List<RoundAction> onReply(RoundParticipant from, Reply reply, long nowNanos) {
         if (uncountedHints.remove(from)) {
             RoundParticipant owner = participants.get(replicas.owners().indexOf(from.owner));
-            owner.hasUncountedHint |= reply instanceof Reply.Written;
+            if (reply instanceof Reply.Written) {
+                owner.uncountedHintHolder = from.id;
+            }
             return List.of();
         }
         switch (reply) {
@@ -153,6 +158,31 @@ public sealed class WriteRound extends RequestRound permits SiblingWriteRound {
             }
         }
         return false;
+    }
+
+    @Override
+    Exclusion whyNotCounted(RoundParticipant node) {
+        Exclusion exclusion = whyPlaceIsNotFilledBy(node);
+        NodeId holder = node.uncountedHintHolder;
+        return holder == null || node.hasStored() ? exclusion : exclusion.withHintAt(holder);
+    }
+
+    private Exclusion whyPlaceIsNotFilledBy(RoundParticipant node) {
+        RoundParticipant inRead = inPrecedingRead(node);
+        if (inRead != null && !node.hasFailed()) {
+            if (replicas.mayHaveLostData(node.id)) {
+                return Exclusion.of(Exclusion.Reason.RESTARTED);
+            }
+            if (Reply.Refused.CATCHING_UP.equals(inRead.failedWith)) {
+                return Exclusion.of(Exclusion.Reason.CATCHING_UP);
+            }
+            if (inRead.hasFailed() || (node.hasStored() && !inRead.hasReportedCopy())) {
+                return Exclusion.of(Exclusion.Reason.NO_EARLIER_COPY);
+            }
+        }
+        return node.hasStored()
+                ? Exclusion.of(Exclusion.Reason.SAME_PLACE)
+                : super.whyNotCounted(node);
     }
 
     private boolean fillsPlace(RoundParticipant node) {
@@ -293,10 +323,18 @@ public sealed class WriteRound extends RequestRound permits SiblingWriteRound {
         return declined;
     }
 
+    /**
+     * Returns why the round has failed.
+     *
+     * @param stage the purpose of the round in its request
+     */
+    public DecidingCause failure(Stage stage, long timeoutMillis) {
+        return replicas.missedQuorum(stage, needed, report().votes(), timeoutMillis);
+    }
+
     /** Ends a write that all replicas have declined, and returns the outcome for its client. */
-    WriteOutcome withdraw(ReplicaAnswersReport rounds) {
-        String why = "every replica refused the write's timestamp as too far ahead";
-        return new WriteOutcome.Rejected(why, replicas.reachableCopies(), needed, rounds);
+    WriteOutcome withdraw(DecidingCause cause, ReplicaAnswersReport rounds) {
+        return new WriteOutcome.Rejected(cause, replicas.reachableCopies(), needed, rounds);
     }
 
     public boolean hasFullDisk() {
@@ -305,7 +343,7 @@ public sealed class WriteRound extends RequestRound permits SiblingWriteRound {
 
     @Override
     Kind answerOf(RoundParticipant node) {
-        return node.hasUncountedHint && !node.hasStored() ? Kind.HINTED : node.answer;
+        return node.uncountedHintHolder != null && !node.hasStored() ? Kind.HINTED : node.answer;
     }
 
     public Request.Write write() {

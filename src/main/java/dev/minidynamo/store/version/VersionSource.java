@@ -17,10 +17,10 @@ public interface VersionSource {
     @Nullable Version next();
 
     /**
-     * Returns the reason why the node assigns no versions, if its clock is too far ahead of the
-     * majority's; otherwise, returns null.
+     * Returns how far the node's clock is ahead of the majority's, if that keeps the node from
+     * assigning versions; otherwise, returns null.
      */
-    @Nullable String refusal();
+    @Nullable ClockLead refusal();
 
     /** Ensures that all later versions from {@link #next} are above {@code seen}. */
     void observe(Version seen);

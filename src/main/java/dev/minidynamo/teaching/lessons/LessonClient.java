@@ -194,7 +194,7 @@ final class LessonClient {
         }
 
         void onRead(ReadOutcome outcome) {
-            RecordedClientResult result = RecordedClientResult.of(key, outcome);
+            RecordedClientResult result = RecordedClientResult.of(key, outcome, coordinator.id);
             if (outcome instanceof ReadOutcome.Unavailable) {
                 end(result, Outcome.REFUSAL, written);
             } else if (!ended) {
@@ -205,7 +205,7 @@ final class LessonClient {
 
         void onWritten(WriteOutcome outcome) {
             end(
-                    RecordedClientResult.of(outcome),
+                    RecordedClientResult.of(outcome, coordinator.id),
                     switch (outcome) {
                         case WriteOutcome.Written _ -> Outcome.SUCCESS;
                         case WriteOutcome.Rejected _, WriteOutcome.Conflict _ -> Outcome.REFUSAL;

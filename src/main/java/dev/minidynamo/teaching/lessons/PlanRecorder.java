@@ -158,13 +158,18 @@ public class PlanRecorder extends SimClusterRecorder {
     @Override
     public void read(int requestId, ReadOutcome outcome) {
         OpenRequest request = Objects.requireNonNull(unanswered.remove(requestId));
-        onClientAnswer(request.recorded, RecordedClientResult.of(request.key, outcome));
+        onClientAnswer(
+                request.recorded,
+                RecordedClientResult.of(
+                        request.key, outcome, SimClusterSpec.id(request.recorded.node)));
     }
 
     @Override
     public void wrote(int requestId, WriteOutcome outcome) {
         OpenRequest request = Objects.requireNonNull(unanswered.remove(requestId));
-        onClientAnswer(request.recorded, RecordedClientResult.of(outcome));
+        onClientAnswer(
+                request.recorded,
+                RecordedClientResult.of(outcome, SimClusterSpec.id(request.recorded.node)));
     }
 
     private static MessageLabel labelOf(PlanStep.Request request, Key key) {

@@ -14,11 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** Words the coordinator's own report about a request, at the moment of its answer. */
+/** Lists the replies that a coordinator had when it answered a request, and what cut it off. */
 public final class AnswerExplainer {
 
     private final RecordingBuilder recording;
-    private final Recording.Quorums quorums;
+
     private final Recording.Message question;
     private final Function<NodeId, @Nullable String> whyBehind;
 
@@ -28,66 +28,88 @@ public final class AnswerExplainer {
      */
     public AnswerExplainer(
             RecordingBuilder recording,
-            Recording.Quorums quorums,
             int question,
             Function<NodeId, @Nullable String> whyBehind) {
         this.recording = recording;
-        this.quorums = quorums;
+
         this.question = recording.messages.get(question);
         this.whyBehind = whyBehind;
     }
 
-    public List<ClientObservations.Round> explain(RecordedClientResult result) {
+    /**
+     * The background of an answer.
+     *
+     * @param counted the nodes that have counted in the round that decided the answer
+     * @param cutOff the nodes to which the coordinator's links were cut, which only an observer
+     *     knows
+     */
+    public record Background(
+            List<ClientObservations.Round> rounds, List<NodeId> counted, List<NodeId> cutOff) {
+
+        public static final Background NONE = new Background(List.of(), List.of(), List.of());
+    }
+
+    public Background explain(RecordedClientResult result) {
         ReplicaAnswersReport report = result.report();
-        List<ClientObservations.Round> rounds = new ArrayList<>();
         if (report == null) {
-            return rounds;
+            return Background.NONE;
         }
+        Round deciding =
+                question.kind().equals(MessageLabel.ASK) ? report.asked() : report.stored();
+        return new Background(
+                rounds(report),
+                deciding.replicas().stream()
+                        .filter(ReplicaAnswer::counted)
+                        .map(ReplicaAnswer::node)
+                        .sorted()
+                        .toList(),
+                stateOf(question.to()).cutOff().stream()
+                        .map(node -> new NodeId(recording.nodes.get(node)))
+                        .toList());
+    }
+
+    /** A request that was refused before it asked any node has no rounds. */
+    private List<ClientObservations.Round> rounds(ReplicaAnswersReport report) {
+        List<ClientObservations.Round> rounds = new ArrayList<>();
         for (ReplicaAnswersReport.Step step : report.steps()) {
             String subject = step.subject() == null ? "key" : step.subject().word();
             String place =
                     rounds.size() == report.steps().size() - 1 ? "Last round: " : "Earlier round: ";
             String title = place + ReplicaAnswerText.stepOfAgreement(subject, step.stores());
             Round round = step.round();
-            rounds.add(
-                    word(
-                            title,
-                            "" + round.required(),
-                            round,
-                            step.subject() == null && !step.stores()));
+            if (wasSent(round)) {
+                rounds.add(word(title, round, step.subject() == null && !step.stores()));
+            }
         }
         boolean reads = question.kind().equals(MessageLabel.ASK);
         Round asked = report.asked();
         Round stored = report.stored();
-        boolean two = !asked.replicas().isEmpty() && !stored.replicas().isEmpty();
-        if (!asked.replicas().isEmpty()) {
-            boolean titled = two || (!reads && report.strict() && asked.required() > 0);
-            String title = titled ? ReplicaAnswerText.title(!report.strict(), reads, true) : "";
-            String quorum =
-                    reads
-                            ? named("R", quorums.r(), asked.required())
-                            : asked.required() > 0
-                                    ? "" + asked.required()
-                                    : named("W", quorums.w(), result.needed());
-            rounds.add(word(title, quorum, asked, true));
+        boolean two = wasSent(asked) && wasSent(stored);
+        if (wasSent(asked)) {
+            boolean titled = two || (!reads && report.strict());
+            rounds.add(
+                    word(
+                            titled ? ReplicaAnswerText.title(!report.strict(), reads, true) : "",
+                            asked,
+                            true));
         }
-        if (!stored.replicas().isEmpty()) {
-            String title = two ? ReplicaAnswerText.title(!report.strict(), reads, false) : "";
-            rounds.add(word(title, named("W", quorums.w(), stored.required()), stored, false));
+        if (wasSent(stored)) {
+            rounds.add(
+                    word(
+                            two ? ReplicaAnswerText.title(!report.strict(), reads, false) : "",
+                            stored,
+                            false));
         }
         return rounds;
     }
 
-    private static String named(String name, int ofCluster, int needed) {
-        return needed == 0 ? "" : (needed == ofCluster ? name + " = " : "") + needed;
+    private static boolean wasSent(Round round) {
+        return round.replicas().stream().anyMatch(node -> !node.answer().isSkipped());
     }
 
-    private ClientObservations.Round word(
-            String title, String quorum, Round round, boolean withValues) {
+    private ClientObservations.Round word(String title, Round round, boolean withValues) {
         return new ClientObservations.Round(
-                title,
-                quorum,
-                round.replicas().stream().map(one -> word(one, withValues)).toList());
+                title, round.replicas().stream().map(one -> word(one, withValues)).toList());
     }
 
     private ClientObservations.Reply word(ReplicaAnswer reply, boolean withValue) {
@@ -107,10 +129,7 @@ public final class AnswerExplainer {
                     refusal.equals(Reply.Refused.CATCHING_UP)
                             ? whyBehind.apply(reply.node())
                             : null;
-            meaning =
-                    ReplicaAnswerText.meaning(Kind.REFUSED)
-                            + ": "
-                            + (cause == null ? refusal.detail() : cause);
+            meaning = "because " + (cause == null ? refusal.detail() : cause);
         } else if (withValue && (kind == Kind.NEWEST || kind == Kind.STALE)) {
             meaning = valueOf(reply);
         }
@@ -131,8 +150,10 @@ public final class AnswerExplainer {
 
     private boolean isUp(NodeId node) {
         int index = recording.indexOf(node);
-        return index >= 0
-                && NodeStateFacts.at(recording, recording.lastEvent(), index).state().condition()
-                        == RecordedCondition.UP;
+        return index >= 0 && stateOf(index).condition() == RecordedCondition.UP;
+    }
+
+    private RecordedNodeState stateOf(int node) {
+        return NodeStateFacts.at(recording, recording.lastEvent(), node).state();
     }
 }

@@ -19,17 +19,20 @@ public record ClientObservations(List<Request> requests, List<Contradiction> con
      * @param answer the index of the answer among the same messages, or {@link Recording#NEVER}
      * @param client the name of the client, such as "Ann", or {@link #UNNAMED}
      * @param timestamp of a successful write; null unless the lesson is about timestamps
-     * @param rounds the reason for the answer; empty if no replica was involved, or it is unknown
+     * @param why what has decided the answer, in the words of the coordinator; empty if unknown
+     * @param rounds the replies behind the answer; empty if no replica was involved, or it is
+     *     unknown
      */
     public record Request(
             int question,
             int answer,
             String client,
             Recording.@Nullable Timestamp timestamp,
+            String why,
             List<Round> rounds) {
 
         public Request(int question, int answer) {
-            this(question, answer, UNNAMED, null, List.of());
+            this(question, answer, UNNAMED, null, "", List.of());
         }
     }
 
@@ -37,9 +40,8 @@ public record ClientObservations(List<Request> requests, List<Contradiction> con
      * What the nodes had replied in one round of a request when the client got its answer.
      *
      * @param title empty if the request had only this round
-     * @param quorum the number of replies that had to count, such as "R = 2"; empty if unknown
      */
-    public record Round(String title, String quorum, List<Reply> replies) {}
+    public record Round(String title, List<Reply> replies) {}
 
     /**
      * The reply of one node.

@@ -1,6 +1,7 @@
 package dev.minidynamo.teaching.recording;
 
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.simulator.LinearizabilityChecker;
@@ -13,6 +14,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
@@ -51,7 +53,8 @@ public final class RecordedClientHistory {
         private final long began = ++moment;
         private int answer = Recording.NEVER;
         private MessageLabel answerLabel = MessageLabel.SILENCE;
-        private List<ClientObservations.Round> rounds = List.of();
+        private String why = "";
+        private AnswerExplainer.Background background = AnswerExplainer.Background.NONE;
         private long ended;
         private boolean acceptsOneCopy;
 
@@ -133,8 +136,9 @@ public final class RecordedClientHistory {
             Request request,
             RecordedClientResult answer,
             int message,
-            List<ClientObservations.Round> rounds) {
-        request.rounds = rounds;
+            AnswerExplainer.Background background) {
+        request.background = background;
+        request.why = Objects.requireNonNullElse(answer.why(), "");
         request.ended = ++moment;
         request.answer = message;
         request.answerLabel = answer.words();
@@ -199,7 +203,8 @@ public final class RecordedClientHistory {
                                         request.written == null
                                                 ? null
                                                 : timestampOf.apply(request.written),
-                                        request.rounds))
+                                        request.why,
+                                        request.background.rounds()))
                         .toList(),
                 found.values().stream().map(this::describe).toList());
     }
@@ -218,10 +223,10 @@ public final class RecordedClientHistory {
                         + before.value()
                         + "”. ";
         return new ClientObservations.Contradiction(
-                before.index, answered.index, broken, what + why(answered, broken));
+                before.index, answered.index, broken, what + why(before, answered, broken));
     }
 
-    private String why(Request answered, boolean broken) {
+    private String why(Request before, Request answered, boolean broken) {
         if (broken) {
             return "Both requests were strict, so this breaks promise P5: strict requests behave as"
                     + " if there were one copy.";
@@ -233,6 +238,11 @@ public final class RecordedClientHistory {
             return "This is allowed, because the nodes confirm a write before they sync it, and"
                     + " the power has failed.";
         }
+        if (answered.written != null) {
+            return "This is allowed: the later write has got the older timestamp, because the"
+                    + " clocks of the nodes differ. Only a strict write first asks for the"
+                    + " newest version.";
+        }
         int together = quorums.r() + quorums.w();
         return together <= quorums.n()
                 ? "This is allowed: R + W = "
@@ -240,7 +250,28 @@ public final class RecordedClientHistory {
                         + " is not more than N = "
                         + quorums.n()
                         + ", so a read can miss the last write."
-                : "This is allowed: a key behaves as if there were one copy only if all its"
-                        + " requests are strict.";
+                : "This is allowed unless both requests are strict"
+                        + whyMissed(before, answered)
+                        + ".";
+    }
+
+    /**
+     * Returns a clause that says why the nodes that have answered a read lacked an earlier value.
+     */
+    private static String whyMissed(Request before, Request read) {
+        List<NodeId> holders = before.background.counted();
+        List<NodeId> answering = read.background.counted();
+        if (holders.isEmpty() || answering.isEmpty()) {
+            return "";
+        }
+        if (read.background.cutOff().containsAll(holders)) {
+            return ": the newer value was on "
+                    + NodeId.list(holders)
+                    + ", on the other side of the split";
+        }
+        return ": the read has counted "
+                + NodeId.list(answering)
+                + ", and the earlier request had counted "
+                + NodeId.list(holders);
     }
 }

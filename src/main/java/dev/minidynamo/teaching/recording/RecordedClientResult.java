@@ -1,5 +1,6 @@
 package dev.minidynamo.teaching.recording;
 
+import dev.minidynamo.api.CauseText;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport.Round;
@@ -7,6 +8,7 @@ import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport.Step;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 
@@ -24,7 +26,8 @@ import java.util.List;
  * @param waitedMicros how long other writers have delayed a conditional write
  * @param report what the replicas had answered; null if there is no answer, or if a node of an
  *     earlier release has noted it
- * @param needed the quorum of a request that was rejected before its first round; otherwise 0
+ * @param why what has decided the request; null if there is no answer, or if a node of an earlier
+ *     release has noted it
  */
 public record RecordedClientResult(
         MessageLabel words,
@@ -33,11 +36,11 @@ public record RecordedClientResult(
         boolean strict,
         long waitedMicros,
         @Nullable ReplicaAnswersReport report,
-        int needed) {
+        @Nullable String why) {
 
     public RecordedClientResult(
             MessageLabel words, boolean known, @Nullable Version version, boolean strict) {
-        this(words, known, version, strict, 0, null, 0);
+        this(words, known, version, strict, 0, null, null);
     }
 
     public static final RecordedClientResult SILENCE = unknown(MessageLabel.SILENCE);
@@ -50,57 +53,50 @@ public record RecordedClientResult(
         return unknown(new MessageLabel(MessageLabel.NO, "no", why));
     }
 
-    public static RecordedClientResult of(WriteOutcome outcome) {
-        return answerOf(outcome)
-                .with(
-                        outcome.rounds(),
-                        outcome instanceof WriteOutcome.Rejected r ? r.needed() : 0);
+    public static RecordedClientResult of(WriteOutcome outcome, NodeId coordinator) {
+        String why = CauseText.of(outcome, coordinator);
+        return answerOf(outcome, why).with(outcome.rounds(), why);
     }
 
-    private RecordedClientResult with(ReplicaAnswersReport all, int quorum) {
-        ReplicaAnswersReport kept = all.steps().isEmpty() ? all : decidingSteps(all.steps());
+    private RecordedClientResult with(ReplicaAnswersReport all, String sentences) {
+        ReplicaAnswersReport kept = all.steps().isEmpty() ? all : decidingSteps(all);
         return new RecordedClientResult(
-                words, known, version, strict, all.waitedMicros(), kept, quorum);
+                words, known, version, strict, all.waitedMicros(), kept, sentences);
+    }
+
+    /** The text of a message is part of a longer sentence, so it has no full stop of its own. */
+    private static String asMessage(String why) {
+        return why.substring(0, why.length() - 1);
     }
 
     /** Keeps two rounds of a conditional write: the check of its condition, and the last one. */
-    private static ReplicaAnswersReport decidingSteps(List<Step> steps) {
-        List<Step> kept = new ArrayList<>(List.of(steps.getLast()));
-        for (Step step : steps.reversed()) {
-            if (step.subject() == null && !step.stores()) {
-                if (!kept.contains(step)) {
-                    kept.addFirst(step);
-                }
-                break;
-            }
+    private static ReplicaAnswersReport decidingSteps(ReplicaAnswersReport all) {
+        List<Step> kept = new ArrayList<>(List.of(all.steps().getLast()));
+        Step check = all.lastReadOfKey();
+        if (check != null && !kept.contains(check)) {
+            kept.addFirst(check);
         }
         return new ReplicaAnswersReport(true, Round.NONE, Round.NONE, kept, 0);
     }
 
-    private static RecordedClientResult answerOf(WriteOutcome outcome) {
+    private static RecordedClientResult answerOf(WriteOutcome outcome, String why) {
         return switch (outcome) {
             case WriteOutcome.Written done ->
                     new RecordedClientResult(
                             MessageLabel.WRITTEN, true, done.version(), done.rounds().strict());
-            case WriteOutcome.Rejected failure -> failure(failure.why());
-            case WriteOutcome.Conflict failure -> failure(failure.why());
+            case WriteOutcome.Rejected _, WriteOutcome.Conflict _ -> failure(asMessage(why));
             case WriteOutcome.ConditionFailed _ -> unknown(MessageLabel.CONDITION_FAILED);
-            case WriteOutcome.Unsettled unsettled ->
-                    unknown(
-                            new MessageLabel(
-                                    MessageLabel.NO,
-                                    "perhaps",
-                                    "the outcome is unknown, because " + unsettled.why()));
-            case WriteOutcome.Indeterminate _, WriteOutcome.DiskFull _ ->
-                    unknown(new MessageLabel(MessageLabel.NO, "perhaps", "too few nodes have it"));
+            case WriteOutcome.Unsettled _, WriteOutcome.Indeterminate _, WriteOutcome.DiskFull _ ->
+                    unknown(new MessageLabel(MessageLabel.NO, "perhaps", asMessage(why)));
         };
     }
 
-    public static RecordedClientResult of(Key key, ReadOutcome outcome) {
-        return answerOf(key, outcome).with(outcome.rounds(), 0);
+    public static RecordedClientResult of(Key key, ReadOutcome outcome, NodeId coordinator) {
+        String why = CauseText.of(outcome, coordinator);
+        return answerOf(key, outcome, why).with(outcome.rounds(), why);
     }
 
-    private static RecordedClientResult answerOf(Key key, ReadOutcome outcome) {
+    private static RecordedClientResult answerOf(Key key, ReadOutcome outcome, String why) {
         return switch (outcome) {
             case ReadOutcome.Value(var cell, var rounds) ->
                     new RecordedClientResult(
@@ -113,7 +109,7 @@ public record RecordedClientResult(
                 Version version = winner == null ? null : winner.version();
                 yield new RecordedClientResult(label, true, version, rounds.strict());
             }
-            case ReadOutcome.Unavailable failure -> failure(failure.why());
+            case ReadOutcome.Unavailable _ -> failure(asMessage(why));
         };
     }
 

@@ -179,7 +179,6 @@ public class SimClusterRecorder implements SimClusterListener {
         AnswerExplainer explainer =
                 new AnswerExplainer(
                         builder,
-                        clientHistory.quorums,
                         request.question,
                         node -> stateReaders.get(builder.indexOf(node)).whyBehind(request.key));
         clientHistory.onAnswer(request, answer, message, explainer.explain(answer));

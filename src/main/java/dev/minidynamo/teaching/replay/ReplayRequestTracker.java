@@ -48,7 +48,7 @@ final class ReplayRequestTracker {
         private final int question;
         private final long began;
         private long ended;
-        private List<ClientObservations.Round> rounds = List.of();
+        private AnswerExplainer.Background background = AnswerExplainer.Background.NONE;
         private int flight = Recording.NEVER;
         private @Nullable RecordedClientResult answer;
         private RecordedClientHistory.@Nullable Request noted;
@@ -102,8 +102,8 @@ final class ReplayRequestTracker {
         }
         request.ended = timed.micros();
         request.answer = response.answer();
-        request.rounds =
-                new AnswerExplainer(builder, quorums(ring.members()), request.question, _ -> null)
+        request.background =
+                new AnswerExplainer(builder, request.question, _ -> null)
                         .explain(response.answer());
         request.flight = builder.send(request.node, Recording.CLIENT, response.answer().words());
         return request.flight;
@@ -136,8 +136,14 @@ final class ReplayRequestTracker {
             boolean known = answer.known() && !ring.keepsSiblings(request.request.key());
             RecordedClientResult judged =
                     new RecordedClientResult(
-                            answer.words(), known, answer.version(), answer.strict());
-            clientHistory.onAnswer(request.noted, judged, request.flight, request.rounds);
+                            answer.words(),
+                            known,
+                            answer.version(),
+                            answer.strict(),
+                            0,
+                            null,
+                            answer.why());
+            clientHistory.onAnswer(request.noted, judged, request.flight, request.background);
         }
     }
 }

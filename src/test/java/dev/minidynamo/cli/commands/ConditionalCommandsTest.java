@@ -63,8 +63,8 @@ class ConditionalCommandsTest extends CommandLineFixture {
 
         assertThat(atNode("put seat bob --if-absent")).isEqualTo(4);
         assertOneSentence(
-                "the condition is false, so nothing was changed: the key has a value with the"
-                        + " version "
+                "The condition is false: the key has a value that was written through n1. n1 has"
+                    + " answered (a quorum of 1). Nothing was changed. The value has the version "
                         + tag
                         + ".");
         assertThat(jsonOf("put seat bob --if-absent", 4).at("/problem/outcome").asString())
@@ -120,7 +120,7 @@ class ConditionalCommandsTest extends CommandLineFixture {
                     delete seat --if-absent | --if-absent
                     delete --prefix=s --yes --if-match=* | --if-match applies to a single KEY
                     delete --all --yes --if-match= | --if-match applies to a single KEY
-                    put seat bob --if-match=* --mode=sloppy | leave out mode=sloppy
+                    put seat bob --if-match=* --mode=sloppy | Leave out mode=sloppy
                     put seat bob --expires= | milliseconds since 1970
                     put seat bob --expires=null | milliseconds since 1970
                     put seat bob --expires=1 --if-match=* | milliseconds since 1970

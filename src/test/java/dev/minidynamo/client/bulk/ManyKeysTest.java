@@ -184,7 +184,9 @@ class ManyKeysTest {
         refuseWritesOf("a00002", Reply.Reason.DISK_FULL);
         assertThatThrownBy(() -> store("\n" + lines("a", 10)))
                 .hasMessageStartingWith(
-                        "stopped at line 4: n1 answered 507: too few replicas have space")
+                        "stopped at line 4: n1 answered 507: The write needs 1 node (W=1)")
+                .hasMessageContaining("n1 has no room")
+                .hasMessageNotContaining("..")
                 .hasMessageEndingWith(
                         "That is entry 3, with the key a00002, which may still be stored. Stored"
                                 + " before it: 2. Stored after it: 7.");

@@ -107,14 +107,14 @@ class ConditionalConsoleTest {
             delimiter = '|',
             textBlock =
 """
-v1 | "outcome": "written" | Stored. The key still had the version
-v1 | "outcome": "condition failed", "version": "v2", "writer": "n2" | 412: a write through n2 had replaced the value
-'' | "outcome": "condition failed", "version": "v2", "writer": "n2" | 412: no value was expected
-v1 | "outcome": "condition failed" | 412: the value that was read had been deleted
-v1 | "outcome": "indeterminate", "why": "it timed out" | may do so later: it timed out. Send it again with the same condition.
-v1 | "outcome": "disk full" | may do so later: too few replicas have space
-v1 | "outcome": "rejected", "why": "others were first" | refused: others were first. Nothing was changed.
-v1 | "detail": "a condition needs R + W > N" | refused: a condition needs R + W > N. Nothing was changed.
+v1 | "outcome": "written", "why": "Agreed." | Stored. Agreed. The key still had the version
+v1 | "outcome": "condition failed", "why": "False.", "version": "v2", "writer": "n2" | 412. False. A write through n2 had replaced the value
+'' | "outcome": "condition failed", "version": "v2", "writer": "n2" | 412. No value was expected
+v1 | "outcome": "condition failed" | 412. The value that was read had been deleted
+v1 | "outcome": "indeterminate", "why": "It timed out." | Uncertain. It timed out. Send it again with the same condition.
+v1 | "outcome": "disk full", "why": "n2 has no room." | Uncertain. n2 has no room. Send it again
+v1 | "outcome": "rejected", "why": "Others were first." | Refused. Others were first.
+v1 | "detail": "a condition needs R + W > N" | Refused: a condition needs R + W > N.
 """)
     void eachResponseIsExplained(String seen, String response, String text) {
         assertThat(result(ticked("put", "seat", seen), response).headline()).contains(text);

@@ -146,7 +146,7 @@ class ConsoleResultTest {
     void anAnswerThatDoesNotSayWhereTheKeyLivesNamesNoPlace() {
         Map<String, Object> refusal = Map.of("status", 413, "detail", "the value is too large");
         assertThat(steps(refusal)).containsExactly("client >n1", "done n1>");
-        assertThat(result("put", refusal).headline()).isEqualTo("the value is too large");
+        assertThat(result("put", refusal).headline()).isEqualTo("Refused: the value is too large.");
     }
 
     @Test
@@ -156,22 +156,16 @@ class ConsoleResultTest {
         ConsoleResult alone = result("get", answers("found", n1, n2, replica("n3", "down", 0)));
         assertThat(alone.mayBeOld()).isTrue();
         assertThat(alone.headline())
-                .isEqualTo(
-                        "Newest value of the one replica that answered. Others could not be"
-                                + " reached, so this may be old.");
+                .isEqualTo("Found. The nodes that did not answer may have a newer value.");
         assertThat(rows(alone).getFirst().meaning()).isEqualTo("is the only replica that answered");
         assertThat(result("get", answers("not found", n1, replica("n3", "pending", 0))).headline())
-                .isEqualTo(
-                        "No value on the one replica that answered. Others had not answered yet,"
-                                + " and may have one.");
+                .isEqualTo("Not found. The nodes that did not answer may have a newer value.");
     }
 
     @Test
-    void aReadInASplitNamesTheUnreachableNodes() {
+    void aReadInASplitSaysThatTheOtherSideMayBeAhead() {
         assertThat(readInSplit("n1").headline())
-                .endsWith("n1 cannot reach n3 and n4, so this may be old.");
-        assertThat(readInSplit("n4").headline())
-                .endsWith("n4 cannot reach n1 and n2, so this may be old.");
+                .endsWith("The other side of the split may have a newer value.");
     }
 
     @Test
@@ -224,25 +218,11 @@ class ConsoleResultTest {
         assertThat(result("get", response).mayBeOld()).isFalse();
         assertThat(rows(result("get", response)))
                 .extracting(ConsoleResult.Row::meaning)
-                .containsOnly("has the newest version of the 2 that answered");
+                .containsOnly("has the latest version of the 2 that answered");
         response.put("consistency", "strict");
         assertThat(rows(result("get", response)))
                 .extracting(ConsoleResult.Row::meaning)
-                .containsOnly("has the newest version");
-    }
-
-    @Test
-    void aRefusalSaysWhatCouldNotBeReached() {
-        Map<String, Object> n1 = replica("n1", "unasked", 0);
-        Map<String, Object> n2 = replica("n2", "down", 0);
-        assertThat(result("get", answers("unavailable", n1, n2)).headline())
-                .isEqualTo("Refused: too few of the key's replicas can be reached (R=1).");
-        Map<String, Object> write = new HashMap<>(answers("rejected", n1, n2));
-        write.put("why", "too few of the key's replicas can be reached");
-        assertThat(result("put", write).headline())
-                .isEqualTo(
-                        "Refused: too few of the key's replicas can be reached. Nothing was"
-                                + " stored.");
+                .containsOnly("has the latest version");
     }
 
     @Test
@@ -251,12 +231,12 @@ class ConsoleResultTest {
                 result("get", answers("found", replica("n2", "down", 0), replica("n3", "down", 0)));
         assertThat(rows(result))
                 .extracting(row -> row.answer() + " " + row.meaning())
-                .containsExactly(
-                        "unreachable from n1, so it was not asked",
-                        "down is down, so it was not asked");
+                .containsExactly("unreachable from n1, so it was not asked", "down was not asked");
         assertThat(result.trace())
                 .extracting(ConsoleRequestTrace.Step::text)
-                .contains("n2 is unreachable from n1, so it was not asked.");
+                .contains(
+                        "n2 is unreachable from n1, so it was not asked.",
+                        "n3 is down, and was not asked.");
     }
 
     private static String merged(String... siblings) {
@@ -285,38 +265,22 @@ class ConsoleResultTest {
                 });
     }
 
-    @Test
-    void aDeleteIsNotSaidToBeStored() {
+    @ParameterizedTest
+    @CsvSource({
+        "put, written, Stored.",
+        "delete, written, Deleted.",
+        "put, rejected, Refused.",
+        "put, indeterminate, Uncertain.",
+        "put, disk full, Uncertain.",
+        "get, unavailable, Refused.",
+        "get, found, Found.",
+        "get, not found, Not found."
+    })
+    void theHeadlineIsTheOutcomeAndTheSentenceOfTheCoordinator(
+            String operation, String outcome, String word) {
         Map<String, Object> response =
-                answers("written", replica("n1", "ack", 1), replica("n2", "ack", 2));
-        assertThat(result("delete", response).headline()).startsWith("Deleted. ");
-        assertThat(result("put", response).headline()).startsWith("Stored. ");
-    }
-
-    @Test
-    void aWriteSaysHowManyOfItsReplicasWereEnoughForTheAnswer() {
-        assertThat(headlineOfPut(1, "ack", "pending", "pending"))
-                .isEqualTo("Stored. 1 of 3 replicas was enough for the answer (W=1).");
-        assertThat(headlineOfPut(2, "ack", "ack", "pending"))
-                .isEqualTo("Stored. 2 of 3 replicas were enough for the answer (W=2).");
-        assertThat(headlineOfPut(3, "ack", "ack", "ack")).isEqualTo("Stored on 3 replicas (W=3).");
-    }
-
-    private static String headlineOfPut(int w, String n1, String n2, String n3) {
-        List<Object> replicas =
-                List.of(replica("n1", n1, 1), replica("n2", n2, 2), replica("n3", n3, 3));
-        return result(
-                        "put",
-                        Map.of(
-                                "token",
-                                "9f",
-                                "outcome",
-                                "written",
-                                "required",
-                                w,
-                                "replicas",
-                                replicas))
-                .headline();
+                Map.of("outcome", outcome, "consistency", "strict", "why", "n1 has decided.");
+        assertThat(result(operation, response).headline()).isEqualTo(word + " n1 has decided.");
     }
 
     @Test

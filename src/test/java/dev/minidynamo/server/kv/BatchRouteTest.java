@@ -342,6 +342,29 @@ class BatchRouteTest {
                                 ? new Reply.Refused(Reply.Reason.UNREADABLE, "planted")
                                 : null;
         assertThat(list("values=true").path("detail").asString())
-                .startsWith("the key good cannot be read");
+                .startsWith("The list has to read the key good. The read needs 1 answer (R=1)");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', good, sloppy", "mode=strict, good, strict", "mode=strict, cart/a, sloppy"})
+    void listsAndBatchesSayWhetherTheyWereStrict(String query, String key, String consistency)
+            throws IOException {
+        String put = "{\"key\":\"" + key + "\",\"value\":\"1\"}\n";
+        String get = "{\"key\":\"" + key + "\",\"get\":true}\n";
+
+        assertThat(
+                        List.of(
+                                post("/kv?" + query, "", put + GOOD),
+                                post("/kv?complete=true&" + query, "", get),
+                                RawHttp.send(
+                                        node.port(),
+                                        "GET",
+                                        "/kv?prefix=&" + query,
+                                        "",
+                                        new byte[0])))
+                .allSatisfy(answer -> {
+                    assertThat(answer.status()).as(answer.text()).isEqualTo(200);
+                    assertThat(answer.header("Dynamo-Consistency")).isEqualTo(consistency);
+                });
     }
 }

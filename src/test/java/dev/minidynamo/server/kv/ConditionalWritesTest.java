@@ -34,7 +34,7 @@ class ConditionalWritesTest extends AbstractOneNodeTest {
         assertThat(second.status()).isEqualTo(412);
         assertThat(second.header("ETag")).isEqualTo(first.header("ETag"));
         assertThat(second.text())
-                .contains("\"outcome\":\"condition failed\"", "nothing was changed");
+                .contains("\"outcome\":\"condition failed\"", "Nothing was changed");
         assertThat(get("/kv/name").text()).isEqualTo("Ann");
     }
 
@@ -98,7 +98,7 @@ class ConditionalWritesTest extends AbstractOneNodeTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "?mode=sloppy|If-None-Match: *|leave out mode=sloppy",
+                "?mode=sloppy|If-None-Match: *|Leave out mode=sloppy",
                 "?cas=0|Accept: */*|ETag of the value in If-Match",
                 "?prevExist=false|Accept: */*|If-None-Match: *",
                 "?If-Match=1|Accept: */*|a condition is a header",

@@ -33,7 +33,7 @@ class ExplainResponseBuilderTest {
                     1);
 
     private static final ExplainResponseBuilder VIEW =
-            new ExplainResponseBuilder(new Ring(CLUSTER));
+            new ExplainResponseBuilder(new Ring(CLUSTER), new NodeId("n1"));
 
     /** A read that found two values of this length. */
     private static ExplainResponse two(int bytes) {

@@ -2,6 +2,9 @@ package dev.minidynamo.server.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.store.context.ClusterStart;
+import dev.minidynamo.store.coordinator.operation.DecidingCause;
+import dev.minidynamo.store.coordinator.operation.Exclusion;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswer;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport.Round;
@@ -26,25 +29,42 @@ class FailureDetailsTest {
                     List.of(new Step(HiddenKey.BALLOT, true, Round.NONE)),
                     0);
 
+    private static final NodeId N4 = new NodeId("n4");
+
+    private static String detail(WriteOutcome write) {
+        return FailureDetails.of(write, N4).detail();
+    }
+
     @Test
     void fullNodesNeedDeletesWithoutACondition() {
-        assertThat(FailureDetails.of(new WriteOutcome.DiskFull(0, 2, null, CONDITIONAL)))
-                .contains("delete keys without a condition", "retry with the same condition");
+        assertThat(detail(new WriteOutcome.DiskFull(missed(CONDITIONAL), 0, 2, null, CONDITIONAL)))
+                .contains("Delete keys without a condition", "Retry with the same condition");
     }
 
     @Test
     void specificAdviceReplacesTheAdviceToTryAnotherNode() {
-        assertThat(
-                        FailureDetails.of(
-                                new WriteOutcome.Rejected(
-                                        "n3 is old", "upgrade it", 3, 2, CONDITIONAL)))
-                .isEqualTo("the write has not taken effect, and never will: n3 is old; upgrade it");
+        DecidingCause cause =
+                new DecidingCause.Starting(new ClusterStart.Obstacle("n3 is old", "upgrade it"));
+        assertThat(detail(new WriteOutcome.Rejected(cause, 3, 2, CONDITIONAL)))
+                .isEqualTo(
+                        "n4 cannot serve the request yet: n3 is old; upgrade it. The write has not"
+                            + " taken effect, and never will.");
     }
 
     @Test
     void onlyAPutCreatesAMissingKey() {
-        assertThat(FailureDetails.of(new WriteOutcome.ConditionFailed(null, CONDITIONAL)))
-                .endsWith("send a PUT with If-None-Match: *");
+        assertThat(detail(new WriteOutcome.ConditionFailed(null, CONDITIONAL)))
+                .endsWith("send a PUT with If-None-Match: *.");
+    }
+
+    private static DecidingCause missed(ReplicaAnswersReport report) {
+        return new DecidingCause.Quorum(
+                DecidingCause.Stage.WRITE,
+                DecidingCause.Quorum.State.MISSED,
+                2,
+                report.asked().votes(),
+                List.of(),
+                1_000);
     }
 
     private static ReplicaAnswersReport refusedWith(String detail) {
@@ -57,6 +77,7 @@ class FailureDetailsTest {
                         null,
                         null,
                         false,
+                        Exclusion.ofFailure(new Reply.Refused(reason, detail)),
                         0,
                         new Reply.Refused(reason, detail),
                         reason + ": " + detail);
@@ -68,16 +89,17 @@ class FailureDetailsTest {
         ReplicaAnswersReport refused = refusedWith("n1 looks for n4 at a:1");
         assertThat(
                         List.of(
-                                new WriteOutcome.Rejected("too few", 3, 2, refused),
-                                new WriteOutcome.Unsettled("too few", 2, refused),
-                                new WriteOutcome.Indeterminate(1, 2, null, refused)))
+                                new WriteOutcome.Rejected(missed(refused), 3, 2, refused),
+                                new WriteOutcome.Unsettled(missed(refused), 2, refused),
+                                new WriteOutcome.Indeterminate(
+                                        missed(refused), 1, 2, null, refused)))
                 .allSatisfy(write ->
-                        assertThat(FailureDetails.of(write))
+                        assertThat(detail(write))
                                 .contains("n1 looks for n4 at a:1")
-                                .doesNotContain("catching up"));
+                                .doesNotContain("catching up", "Retry later"));
 
         ReplicaAnswersReport behind = refusedWith(Reply.Refused.CATCHING_UP.detail());
-        assertThat(FailureDetails.of(new WriteOutcome.Rejected("too few", 3, 2, behind)))
-                .contains("a replica is still catching up");
+        assertThat(detail(new WriteOutcome.Rejected(missed(behind), 3, 2, behind)))
+                .contains("n1 is still catching up", "Retry later");
     }
 }

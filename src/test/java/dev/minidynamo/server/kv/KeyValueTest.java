@@ -295,7 +295,9 @@ class KeyValueTest extends AbstractOneNodeTest {
                 .contains("\"outcome\":\"indeterminate\"")
                 .contains("\"required\":1")
                 .contains("\"acknowledged\":0")
-                .contains("(0 acknowledged, W=1)", "you can retry, which counts as a second write")
+                .contains(
+                        "(W=1), but no node has confirmed it. n1 has refused: busy.",
+                        "You can retry, which counts as a second write")
                 .contains("\"node\":\"n1\"");
     }
 
@@ -308,10 +310,8 @@ class KeyValueTest extends AbstractOneNodeTest {
         assertThat(answer.status()).isEqualTo(503);
         assertThat(answer.text())
                 .contains("\"outcome\":\"rejected\"")
-                .contains(
-                        "no replica has stored the write: every replica refused the write's"
-                                + " timestamp as too far ahead")
-                .contains("synchronise the clocks")
+                .contains("n1 has refused: ahead. Nothing was stored.")
+                .contains("Synchronise the clocks")
                 .doesNotContain("not sent");
     }
 
@@ -323,8 +323,8 @@ class KeyValueTest extends AbstractOneNodeTest {
 
         assertThat(answer.status()).isEqualTo(507);
         assertThat(answer.text())
-                .contains("\"outcome\":\"indeterminate\"", "the write may still become visible")
-                .contains("(at n1, full)", "delete keys, or give the full nodes more");
+                .contains("\"outcome\":\"indeterminate\"", "The write may still take effect")
+                .contains("n1 has no room: full.", "Delete keys, or give the full nodes more");
     }
 
     @Test
@@ -336,7 +336,10 @@ class KeyValueTest extends AbstractOneNodeTest {
         assertThat(answer.status()).isEqualTo(503);
         assertThat(answer.text())
                 .contains("\"acknowledged\":0", "\"outcome\":\"rejected\"", "\"node\":\"n1\"")
-                .contains("(0 answered, R=1); retry");
+                .contains(
+                        "n1 did not answer within 50 ms. Retry",
+                        "\"why\":\"The read needs 1 answer (R=1), but no node has answered. n1 did"
+                            + " not answer within 50 ms.\"");
 
         RawHttp.Answer list = get("/kv?prefix=a&timeout=50");
         assertThat(list.status()).isEqualTo(503);

@@ -1,6 +1,8 @@
 package dev.minidynamo.simulation.invariants;
 
 import dev.minidynamo.store.Node;
+import dev.minidynamo.store.coordinator.operation.ReadOutcome;
+import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.membership.catchup.FolderHistoryCheck;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.HiddenKey;
@@ -54,6 +56,7 @@ public sealed class InvariantMonitor implements SimClusterListener permits Story
     private final DeadlineChecker deadlines;
     private final ConditionChecker conditions;
     private final ErasedValueChecker erasedValues;
+    private final CauseChecker causes;
     private SimulationPlan plan;
     private boolean mayBeMisled;
 
@@ -82,6 +85,7 @@ public sealed class InvariantMonitor implements SimClusterListener permits Story
         this.snapshots = new SnapshotWitnessTracker(cluster, this::plan, stores);
         this.lists = new ListChecker(cluster, this);
         this.waiting = new WaitingChecker(cluster, this);
+        this.causes = new CauseChecker(cluster);
         this.deadlines = new DeadlineChecker(cluster);
         this.conditions = new ConditionChecker(cluster, this);
         this.erasedValues = new ErasedValueChecker(cluster, this, versions);
@@ -373,6 +377,7 @@ public sealed class InvariantMonitor implements SimClusterListener permits Story
 
     @Override
     public void ended(SimNode node) {
+        causes.ended(node);
         stores.ended(node);
         snapshots.ended(node);
         clients().nodeEnded(node);
@@ -440,5 +445,25 @@ public sealed class InvariantMonitor implements SimClusterListener permits Story
         if (HiddenKey.roleOf(key) == HiddenKey.PROPOSAL && cell.hasValue()) {
             saw(HiddenKey.clientKeyOf(key), Proposal.in(cell).cell());
         }
+    }
+
+    @Override
+    public void requested(PlanStep.Request request, Key key, boolean hasCondition) {
+        causes.requested(request, key);
+    }
+
+    @Override
+    public void read(int requestId, ReadOutcome outcome) {
+        causes.read(requestId, outcome);
+    }
+
+    @Override
+    public void wrote(int requestId, WriteOutcome outcome) {
+        causes.wrote(requestId, outcome);
+    }
+
+    @Override
+    public void travels(SimNode from, SimNode to, Request request, Reply reply, long arrivesNanos) {
+        causes.travels(from, to, request, reply, arrivesNanos);
     }
 }

@@ -22,6 +22,7 @@
  *   <li>I12, what is shown or acknowledged is durable: {@link DurabilityChecker}.
  *   <li>I13, a node that keeps refusing does not call itself healthy: {@link HealthChecker}.
  *   <li>I14, no node erases a value, whatever operators do: {@link ErasedValueChecker}.
+ *   <li>I15, the cause of each answer is true: {@link CauseChecker}.
  *   <li>P2 and P6, a write keeps its deadline, and does not win after it was given up: {@link
  *       DeadlineChecker}.
  *   <li>P3, healthy nodes serve requests: {@code Simulation}, {@link ClientHistoryChecker}.
@@ -41,7 +42,7 @@
  * <p>{@link StoryMonitor} applies the rules to a story instead of a plan.
  *
  * <p>Keys that keep siblings have no order of all writes. For them, S1 to S5 ({@link
- * SiblingHistoryChecker}, {@link SiblingBoundsChecker}) replace all rules except I3 and I11.
+ * SiblingHistoryChecker}, {@link SiblingBoundsChecker}) replace all rules except I3, I11 and I15.
  *
  * <p>With {@code sync=interval(T)}, a power loss takes a node back to what it must have synced
  * ({@link UnsyncedDataTracker}). I1, I4, I7 and I12 then excuse only what the node lost before it

@@ -122,6 +122,7 @@ public final class SiblingMutants {
                             done.accept(
                                     outcome instanceof WriteOutcome.Indeterminate failed
                                             ? new WriteOutcome.Indeterminate(
+                                                    failed.cause(),
                                                     failed.acks(),
                                                     failed.needed(),
                                                     seen,

@@ -170,16 +170,18 @@ final class WriteMutants {
         return switch (outcome) {
             case WriteOutcome.Written o -> new WriteOutcome.Written(o.version(), rounds);
             case WriteOutcome.Rejected o ->
-                    new WriteOutcome.Rejected(o.why(), o.live(), o.needed(), rounds);
+                    new WriteOutcome.Rejected(o.cause(), o.live(), o.needed(), rounds);
             case WriteOutcome.ConditionFailed o ->
                     new WriteOutcome.ConditionFailed(o.current(), rounds);
             case WriteOutcome.Unsettled o ->
-                    new WriteOutcome.Unsettled(o.why(), o.needed(), rounds);
-            case WriteOutcome.Conflict o -> new WriteOutcome.Conflict(o.why(), rounds);
+                    new WriteOutcome.Unsettled(o.cause(), o.needed(), rounds);
+            case WriteOutcome.Conflict o -> new WriteOutcome.Conflict(o.cause(), rounds);
             case WriteOutcome.Indeterminate o ->
-                    new WriteOutcome.Indeterminate(o.acks(), o.needed(), o.repeatWith(), rounds);
+                    new WriteOutcome.Indeterminate(
+                            o.cause(), o.acks(), o.needed(), o.repeatWith(), rounds);
             case WriteOutcome.DiskFull o ->
-                    new WriteOutcome.DiskFull(o.acks(), o.needed(), o.repeatWith(), rounds);
+                    new WriteOutcome.DiskFull(
+                            o.cause(), o.acks(), o.needed(), o.repeatWith(), rounds);
         };
     }
 

@@ -1,15 +1,19 @@
 package dev.minidynamo.simulation.support;
 
+import dev.minidynamo.simulation.invariants.CauseChecker;
 import dev.minidynamo.simulation.invariants.FolderContents;
 import dev.minidynamo.simulation.invariants.InvariantViolation;
 import dev.minidynamo.simulation.invariants.ResourceBoundsChecker;
 import dev.minidynamo.simulation.invariants.SiblingBoundsChecker;
 import dev.minidynamo.simulation.invariants.SiblingHistoryChecker;
 import dev.minidynamo.store.Node;
+import dev.minidynamo.store.coordinator.operation.ReadOutcome;
+import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.PlanRunner;
@@ -60,6 +64,7 @@ public final class SiblingSimulation implements SimClusterListener {
     private final PlanRunner runner;
     private final ResourceBoundsChecker upkeep;
     private final SiblingBoundsChecker bounds;
+    private final CauseChecker causes;
     private final List<SimDisk> movedAway = new ArrayList<>();
 
     SiblingSimulation(SimulationPlan plan, SimNodeFactory nodeFactory, boolean verbose) {
@@ -69,6 +74,7 @@ public final class SiblingSimulation implements SimClusterListener {
         cluster.trace = trace;
         this.history = new SiblingHistoryChecker(cluster);
         this.bounds = new SiblingBoundsChecker(cluster, keys());
+        this.causes = new CauseChecker(cluster);
         cluster.setListener(this);
         this.runner = new PlanRunner(cluster, step -> history.invoke((PlanStep.Request) step));
         this.upkeep = new ResourceBoundsChecker(cluster);
@@ -268,5 +274,30 @@ public final class SiblingSimulation implements SimClusterListener {
                         || (graceIsOver
                                 && cell instanceof Siblings siblings
                                 && !siblings.seen().isEmpty()));
+    }
+
+    @Override
+    public void requested(PlanStep.Request request, Key key, boolean hasCondition) {
+        causes.requested(request, key);
+    }
+
+    @Override
+    public void read(int requestId, ReadOutcome outcome) {
+        causes.read(requestId, outcome);
+    }
+
+    @Override
+    public void wrote(int requestId, WriteOutcome outcome) {
+        causes.wrote(requestId, outcome);
+    }
+
+    @Override
+    public void travels(SimNode from, SimNode to, Request request, Reply reply, long arrivesNanos) {
+        causes.travels(from, to, request, reply, arrivesNanos);
+    }
+
+    @Override
+    public void ended(SimNode node) {
+        causes.ended(node);
     }
 }

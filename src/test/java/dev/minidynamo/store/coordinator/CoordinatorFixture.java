@@ -25,6 +25,7 @@ import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.ring.PreferenceList;
 import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.version.ClockLead;
 import dev.minidynamo.store.version.ExactVersionSource;
 import dev.minidynamo.store.version.VersionSource;
 
@@ -130,7 +131,7 @@ public final class CoordinatorFixture implements Transport {
             }
 
             @Override
-            public String refusal() {
+            public ClockLead refusal() {
                 return free.refusal();
             }
 

@@ -11,6 +11,7 @@ import static dev.minidynamo.store.protocol.Reply.Reason.NOT_SYNCHRONISED;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.store.coordinator.operation.DecidingCause;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswer;
@@ -389,7 +390,8 @@ class PutAndGetTest {
         }
         cluster.owner(2).findsValue(EARLY);
 
-        assertThat(((WriteOutcome.Rejected) cluster.written).why()).contains("timed out before");
+        assertThat(((WriteOutcome.Rejected) cluster.written).cause())
+                .isEqualTo(DecidingCause.Plain.TIMED_OUT_UNSENT);
         cluster.nobodyWasSentAWrite();
     }
 

@@ -3,13 +3,13 @@ package dev.minidynamo.store.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import dev.minidynamo.store.coordinator.operation.BytesInFlight;
+import dev.minidynamo.api.CauseText;
+import dev.minidynamo.store.coordinator.operation.DecidingCause;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
-import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
-import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Failure;
 import dev.minidynamo.store.protocol.Reply.Reason;
@@ -25,24 +25,30 @@ import java.util.List;
 /** The refusal of a read names its cause. The only owner is not the coordinator. */
 class ReadRefusalTest {
 
-    private static final String TOO_FEW = "too few of the key's replicas ";
+    private static final NodeId COORDINATOR = new NodeId("c");
 
     private final CoordinatorFixture fixture = new CoordinatorFixture(2, 1, 1, 1);
 
     static List<Arguments> causes() {
         return List.of(
-                arguments(new Reply.Failed(Failure.UNREACHABLE, ""), "can be reached"),
-                arguments(new Reply.Failed(Failure.TIMEOUT, ""), "answered in time"),
-                arguments(new Reply.Failed(Failure.NOT_SENT, ""), "answered in time"),
-                arguments(new Reply.Refused(Reason.DEADLINE_PASSED, ""), "answered in time"),
-                arguments(CoordinatorFixture.NOT_SYNCHRONISED, "may answer yet"),
+                arguments(new Reply.Failed(Failure.UNREACHABLE, ""), "c cannot reach %s."),
+                arguments(new Reply.Failed(Failure.TIMEOUT, ""), "%s did not answer within 1 s."),
+                arguments(
+                        new Reply.Failed(Failure.NOT_SENT, "the queue is full"),
+                        "The request to %s was not sent: the queue is full."),
+                arguments(
+                        new Reply.Refused(Reason.DEADLINE_PASSED, ""),
+                        "%s did not answer within 1 s."),
+                arguments(new Reply.Failed(Failure.BROKEN, ""), "The connection to %s has failed."),
+                arguments(Reply.Refused.CATCHING_UP, "%s is still catching up."),
+                arguments(CoordinatorFixture.NOT_SYNCHRONISED, "%s has refused: it lost its disk."),
                 arguments(
                         new Reply.Refused(Reason.UNREADABLE, "the record is damaged"),
-                        "answer; at %s, the record is damaged"));
+                        "%s has refused: the record is damaged."));
     }
 
     private String whyRefused() {
-        return ((ReadOutcome.Unavailable) fixture.read).why();
+        return CauseText.of(fixture.read, COORDINATOR);
     }
 
     @ParameterizedTest
@@ -50,11 +56,18 @@ class ReadRefusalTest {
     void aReadAndAStrictWriteGiveTheSameCause(Reply reply, String cause) {
         fixture.get(1, QuorumMode.STRICT);
         fixture.tells(0, reply);
-        assertThat(whyRefused()).isEqualTo(TOO_FEW + cause.formatted(fixture.id(0)));
+        assertThat(whyRefused())
+                .startsWith(
+                        "A strict read needs the owner %s (R=1), but no node has answered. "
+                                .formatted(fixture.id(0)))
+                .contains(cause.formatted(fixture.id(0)));
 
         fixture.put(1, QuorumMode.STRICT);
         fixture.tells(0, reply);
-        assertThat(((WriteOutcome.Rejected) fixture.written).why()).isEqualTo(whyRefused());
+        assertThat(CauseText.of(fixture.written, COORDINATOR))
+                .startsWith("A strict write first has to read the version on the owner")
+                .contains("(N-W+1=1)", cause.formatted(fixture.id(0)))
+                .endsWith("Nothing was stored.");
     }
 
     @Test
@@ -64,7 +77,7 @@ class ReadRefusalTest {
         assertThat(fixture.read).isNull();
         fixture.tells(0, LargeReadLimit.NO_MEMORY);
         assertThat(whyRefused())
-                .endsWith("at " + fixture.id(0) + ", the values of other reads use all memory");
+                .contains(fixture.id(0) + " has refused: the values of other reads use all memory");
     }
 
     @Test
@@ -74,6 +87,6 @@ class ReadRefusalTest {
         OperationOptions options = OperationOptions.of(1, QuorumMode.SLOPPY, 1_000);
         fixture.coordinator.put(CoordinatorFixture.KEY, filling, options, _ -> {});
         fixture.tells(0, CoordinatorFixture.found(1, 20_000));
-        assertThat(whyRefused()).isEqualTo(BytesInFlight.OVERLOADED);
+        assertThat(fixture.read.cause()).isEqualTo(DecidingCause.Plain.OVERLOADED);
     }
 }

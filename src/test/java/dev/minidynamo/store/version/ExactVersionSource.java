@@ -27,7 +27,7 @@ public record ExactVersionSource(
     }
 
     @Override
-    public String refusal() {
+    public ClockLead refusal() {
         return null;
     }
 

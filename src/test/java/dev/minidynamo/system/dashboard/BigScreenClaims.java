@@ -127,21 +127,26 @@ final class BigScreenClaims {
                                         hint.target().value().equals(node)
                                                 && written.test(hint.cell()));
         Predicate<String> hasOrAwaits = awaits.or(has);
-        claim("The cop(?:y|ies) on NODES (?:was|were) enough\\.", m -> each(m, 1, has));
+        Predicate<String> keeps = node -> hints(node).map(Hint::cell).anyMatch(written);
+        List<String> fallbacks = all("n\\d(?= stands in)", unchecked);
+        boolean superseded = unchecked.contains("already had a later write");
+        Predicate<String> stored =
+                has.or(keeps)
+                        .or(node ->
+                                superseded
+                                        || (fallbacks.contains(node)
+                                                && owners().stream().anyMatch(has)));
         claim(
-                "It went to NODES, with a hint for NODES\\.",
-                m -> each(m, 1, has) && each(m, 2, hasOrAwaits));
+                "^NODES (?:has|have) stored it \\(W=2\\)\\.",
+                m -> nodes(m, 1).count() >= 2 && each(m, 1, stored));
         claim(
-                "It went (?:to NODES, and )?to NODES as a hint for NODES\\.",
-                m ->
-                        each(m, 1, has)
-                                && each(m, 3, hasOrAwaits)
-                                && each(
-                                        m,
-                                        2,
-                                        keeper ->
-                                                hints(keeper).map(Hint::cell).anyMatch(written)
-                                                        || nodes(m, 3).anyMatch(has)));
+                "^The write needs 2 nodes \\(W=2\\), but (?:no node|only (n\\d)) (?:has confirmed"
+                    + " it|counts)\\.",
+                m -> each(m, 1, stored));
+        claim("n\\d keeps (?:a hint|hints) for NODES\\.", m -> each(m, 1, hasOrAwaits));
+        claim(
+                "n\\d cannot reach NODES, and keeps (?:a hint for it|hints for them)\\.",
+                m -> each(m, 1, hasOrAwaits));
         claim("NODES already had a later write\\.", m -> each(m, 1, has.negate()));
         claim("It removed the values that the client had read\\.", _ -> key.startsWith("cart/"));
     }
@@ -158,26 +163,15 @@ final class BigScreenClaims {
                                                                 everHeld.contains(
                                                                         one + " " + value)));
         claim(
-                "n\\d could not reach the other side, which had WRITE\\.",
+                "The other side of the split had WRITE\\.",
                 m -> wasMissed(m.group(1), found, other -> isCut(node, other)));
         claim(
-                "Only NODES answered, and (n\\d) had WRITE\\.",
-                m -> answered.test(m) && wasMissed(m.group(3), found, m.group(2)::equals));
+                "(n\\d) had WRITE(?:, but a strict read can miss a sloppy write)?\\.",
+                m -> wasMissed(m.group(2), found, m.group(1)::equals));
+        claim("The values are concurrent: no write has replaced them\\.", _ -> found.size() >= 2);
         claim(
-                "NODES lacked WRITE\\. A strict read can miss a sloppy write\\.",
-                m -> answered.test(m) && wasMissed(m.group(2), found, _ -> true));
-        claim(
-                "Neither write had seen the other\\. Unlike most keys, this one keeps both\\.",
-                _ -> found.size() == 2);
-        claim(
-                "No write had seen the others, so this key kept all (\\d+)\\.",
-                m -> found.size() == Math.min(4, Integer.parseInt(m.group(1))));
-        claim(
-                "n\\d answered from what its own side had\\.",
+                "The other side of the split may have a newer value\\.",
                 _ -> split.getAsBoolean() || !unreachableFrom(node).isEmpty());
-        claim(
-                "n\\d is not an owner, so it got the answers of NODES\\.",
-                m -> answered.test(m) && !owners().contains(node));
         claim(
                 "The last write wins, so “(v\\d+)” is lost\\.",
                 m ->
@@ -185,42 +179,45 @@ final class BigScreenClaims {
                                 && number(m.group(1)) < number(found.getFirst())
                                 && !visibleAt.get(found.getFirst()).contains(m.group(1)));
         claim(
-                "^NODES answered, and no replica that answered has the key\\.",
-                m -> answered.test(m) && found.isEmpty());
+                "(?:No node that has answered has the key|The newest version is a delete|All values"
+                    + " have been deleted or have expired)\\.",
+                _ -> found.isEmpty());
         claim(
-                "^NODES answered, and (?:the newest version is a delete|all values have been"
-                        + " deleted or have expired)\\.",
-                m -> answered.test(m) && found.isEmpty());
-        claim("^(?:Only )?NODES answered\\.", answered);
+                "^NODES (?:has|have) answered \\(R=2\\)\\.",
+                m -> nodes(m, 1).count() >= 2 && answered.test(m));
     }
 
     private void checkFailure(String node, String value, Set<String> unreachable) {
         List<String> owners = owners();
         claim(
-                "It needed 2 nodes, but n\\d could not reach NODES\\.",
-                m -> each(m, 1, unreachable::contains) && nodes(m, 1).count() == 3);
+                "^A strict (?:read|write) (?:needs|first has to read the version on) 2 of the"
+                    + " owners NODES \\([^)]*=2\\), but [^.]*\\.",
+                m -> Set.copyOf(owners).equals(Set.copyOf(nodes(m, 1).toList())));
         claim(
-                "It needed 2 of the 3 owners, but n\\d could not reach NODES\\.",
-                m ->
-                        each(m, 1, one -> unreachable.contains(one) && owners.contains(one))
-                                && nodes(m, 1).count() >= 2);
+                "^The (?:read|write) needs 2 (?:answers|nodes) \\([RW]=2\\), but [^.]*\\.",
+                m -> all("n\\d", m.group()).size() < 2);
+        claim("n\\d cannot reach NODES\\.", m -> each(m, 1, unreachable::contains));
         claim(
-                "It needed 2 answers, but (?:no owner|of the owners only (n\\d)) answered\\.",
-                m -> each(m, 1, owners::contains));
+                "(n\\d) stands in for (n\\d)\\.",
+                m -> !owners.contains(m.group(1)) && owners.contains(m.group(2)));
+        claim("The fallback (n\\d) does not count[^.]*\\.", m -> !owners.contains(m.group(1)));
         claim(
-                "(?:Stored|Deleted) on (\\d) \\w+, but W=2\\. The write may still take effect"
-                        + " later\\.",
-                m ->
-                        value.isEmpty()
-                                || everHeld.stream()
-                                                .filter(one -> one.endsWith(" " + value))
-                                                .count()
-                                        >= Integer.parseInt(m.group(1)));
+                "Nothing was stored\\.",
+                _ -> everHeld.stream().noneMatch(one -> one.endsWith(" " + value)));
         claim(
                 "Delete removes only the values that the client has read\\. Press Get first\\.",
                 _ -> key.startsWith("cart/"));
-        // These sentences only repeat a node's refusal, or say that the node did not answer.
-        claim("^Too few of the key's replicas [^.]*\\.|^n\\d did not answer\\..*", _ -> true);
+        // The nodes keep no trace of these facts. In the simulator, CauseChecker checks them.
+        claim(
+                "NODES (?:had not answered yet|did not answer|(?:is|are) still catching"
+                    + " up|(?:was|were) not asked|(?:has|have) (?:refused|stored it"
+                    + " too|restarted)|do(?:es)? not count)[^.]*\\.",
+                _ -> true);
+        claim(
+                "(?:The (?:request|connection) to NODES|A hint on the same disk|Only a hint that|In"
+                    + " strict mode, a hint|The write may still|The nodes that did not answer|A"
+                    + " strict request has to store)[^.]*\\.",
+                _ -> true);
     }
 
     void checkHeadline(String headlineKey) {
@@ -282,12 +279,13 @@ final class BigScreenClaims {
         Matcher sentence =
                 Pattern.compile(pattern.replace("NODES", NODES).replace("WRITE", WRITE))
                         .matcher(unchecked);
-        if (sentence.find()) {
+        while (sentence.find()) {
             assertThat(isTrue.test(sentence))
                     .as("“%s” after %s, with %s", sentence.group(), history, held.get(key))
                     .isTrue();
             kinds.add(pattern);
             unchecked = sentence.replaceFirst("");
+            sentence.reset(unchecked);
         }
     }
 

@@ -33,10 +33,11 @@ class DashboardBigScreenIT extends DashboardFixture {
         screen.shows(screen.node("n2"), "hint for n1: milk, eggs");
         screen.shows(
                 screen.answer("Put milk, eggs"),
-                "stored It went to n2 and n3, with a hint for n1.");
+                "stored n2 and n3 have stored it (W=2). n2 cannot reach n1, and keeps a hint for"
+                    + " it.");
         screen.shows(
                 screen.answer("Put tea"),
-                "refused It needed 2 nodes, but n1 could not reach n2 and n3.");
+                "refused The write needs 2 nodes (W=2), but n1 can reach only itself.");
         screen.isLegible();
         for (String word : List.of("shopping", "milk")) {
             assertThat(DashboardPage.translatable(screen.page(), word)).isEqualTo(List.of());
@@ -144,14 +145,14 @@ class DashboardBigScreenIT extends DashboardFixture {
         ann.locator("#if-unchanged").check();
         ann.locator("#console-value").fill("Ann");
         ann.locator("#console-form [value=put]").click();
-        seen(ann.locator("#console-result")).containsText("Stored. The key had no value");
+        seen(ann.locator("#console-result")).containsText("The key had no value");
         ann.locator("#console-form [value=get]").click();
         seen(ann.locator("#console-result .value")).hasText("Ann");
 
         bob.find("#console-value").fill("Bob");
         bob.find("#console-form [value=put]").click();
 
-        bob.shows(bob.answer("Conditional put Bob"), "refused 412: no value was expected");
+        bob.shows(bob.answer("Conditional put Bob"), "No value was expected");
         seen(bob.find("#if-unchanged")).isChecked();
         bob.isLegible();
         assertThat(cluster.get("n3", "last-seat")).isEqualTo("Ann");

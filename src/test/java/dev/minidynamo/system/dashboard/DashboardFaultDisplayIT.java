@@ -106,12 +106,13 @@ class DashboardFaultDisplayIT extends DashboardFixture {
         cluster.awaitDown("n1", "n3");
         page.find("#console select[name=r]").selectOption("1");
         page.succeed("get", "alone", "");
-        seen(page.result().locator(".headline")).containsText("so this may be old");
+        seen(page.result().locator(".headline")).containsText("may have a newer value");
         seen(page.result().locator(".headline use")).hasAttribute("href", "#icon-suspect");
         seen(page.result().locator("tr[data-node=n2]")).containsText("unreachable from n1");
         page.operate("put", "alone", "new");
         seen(page.result().locator(".headline"))
-                .containsText("Refused: too few of the key's replicas can be reached.");
+                .containsText(
+                        "Refused. The write needs 2 nodes (W=2), but n1 can reach only itself.");
     }
 
     @Test

@@ -121,7 +121,8 @@ class DashboardUseIT extends DashboardFixture {
                 .contains(cluster.url("n1") + "/kv?key=by-page");
 
         page.succeed("delete", "by-page", "");
-        seen(page.result().locator(".headline")).containsText("Deleted. 2 of 3 replicas");
+        seen(page.result().locator(".headline"))
+                .containsText(Pattern.compile("Deleted. n\\d.* have stored it \\(W=2\\)"));
         assertThat(cluster.get("n2", "by-page")).isNull();
         page.lookUp("by-page");
         seen(page.find("#lookup-result").getByText("deleted").first()).isVisible();
@@ -152,7 +153,8 @@ class DashboardUseIT extends DashboardFixture {
 
         page.find("#console input[value=hex]").check();
         page.succeed("put", "bytes", "00 ff 10");
-        seen(page.result().locator(".headline")).containsText("Stored on 3 replicas (W=3)");
+        seen(page.result().locator(".headline"))
+                .containsText("Stored. n1, n2 and n3 have stored it (W=3)");
         seen(page.result().locator(".curl code")).containsText(cluster.url("n3"));
         page.succeed("get", "bytes", "");
         seen(page.result().locator(".value")).hasText("00 ff 10");

@@ -143,21 +143,20 @@ class DemoIT {
         screen.put("n4", "lunch", "pie");
         mode("sloppy");
         speak();
-        screen.shows(
-                screen.answer("Get through n1"),
-                "rice old n1 could not reach the other side, which had “cake”.");
-        screen.shows(screen.answer("Get through n4"), "cake n4 answered from");
+        screen.shows(screen.answer("Get through n1"), "rice old n1 and n2 have answered (R=2).");
+        screen.shows(screen.answer("Get through n1"), "The other side of the split had “cake”.");
+        screen.shows(screen.answer("Get through n4"), "cake n3 and n4 have answered (R=2).");
         screen.shows(
                 screen.answer("Strict put pie"),
-                "refused It needed 2 of the 3 owners, but n4 could not reach n1 and n2.");
+                "refused A strict write needs 2 of the owners n1, n2 and n4 (W=2), but n4 can reach"
+                    + " only itself.");
         assertThat(violations(page)).isEmpty();
         endOfStep();
 
         heal();
         OWNERS_OF_LUNCH.forEach(node -> has(node, "cake"));
         screen.get("n1", "lunch");
-        screen.shows(
-                screen.answer("Get through n1"), "cake The last write wins, so “rice” is lost.");
+        screen.shows(screen.answer("Get through n1"), "The last write wins, so “rice” is lost.");
         endOfStep();
     }
 
@@ -174,8 +173,7 @@ class DemoIT {
         heal();
         OWNERS_OF_CART.forEach(node -> has(node, "milk bread"));
         screen.get("n2", "cart/ann");
-        screen.shows(
-                screen.answer("Get through n2"), "milk bread Neither write had seen the other");
+        screen.shows(screen.answer("Get through n2"), "The values are concurrent");
         screen.shows(screen.find(".merge"), "Merge to “milk, bread”");
         endOfStep();
 

@@ -227,7 +227,7 @@ class KeysLiveIT extends DashboardFixture {
 
         page.locator("#delete-folder").click();
         page.locator("#delete-folder-confirmed").click();
-        seen(page.locator("#job .message")).containsText("Too many nodes were down");
+        seen(page.locator("#job .message")).containsText("the list needs 2 of the owners");
         page.navigate(list);
         seen(page.locator(".job").last())
                 .containsText(

@@ -732,7 +732,8 @@ class KeysPageIT {
         seen(rows()).hasCount(5);
         seen(page.locator("#cluster-health")).containsText("writes are refused");
         editor().fill("my text");
-        save("The cluster could not do this. Too many nodes were down");
+        save("The cluster could not do this.");
+        seen(message().first()).containsText("cannot reach");
         seen(message().first()).not().containsText("another node");
         seen(editor()).hasValue("my text");
         assertThat(cluster.log("agent")).doesNotContain("Exception");

@@ -325,7 +325,8 @@ class LessonsIT {
         seen(page.locator("#differences tbody tr")
                         .filter(new Locator.FilterOptions().setHasText("The read")))
                 .containsText(Pattern.compile("soup.*rejected"));
-        seen(page.locator("#why")).containsText("Counted: 1. Needed: R = 2.");
+        seen(page.locator("#why"))
+                .containsText("The read needs 2 answers (R=2), but only n2 has answered.");
         seen(page.locator("#why")).containsText("it has just started");
         seen(page.locator("#usually")).containsText("n3 restarts and replays its log");
         assertThat(violations(page)).isEmpty();
@@ -335,7 +336,7 @@ class LessonsIT {
     @CsvSource({
         "lesson=quorums&step=3, .client[data-request], had fish",
         "lesson=last-seat&step=6, .lane[data-client=Bob] [data-outcome=no], to check the condition",
-        "puzzle=old, #told button, Needed: W = 2"
+        "puzzle=old, #told button, stored it (W=2)"
     })
     void aRequestShowsItsReasonWhenItIsPressed(String address, String request, String reason) {
         Page page = open("?" + address);

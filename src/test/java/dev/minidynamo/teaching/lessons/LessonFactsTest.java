@@ -312,12 +312,19 @@ class LessonFactsTest {
                 continue;
             }
             assertThat(request.rounds()).as(address).isNotEmpty();
-            ClientObservations.Round last = request.rounds().getLast();
-            assertThat(last.replies())
+            // The sentence is about the round that has answered a read, or that has stored a write.
+            ClientObservations.Round deciding =
+                    answer.label().equals("done")
+                            ? request.rounds().getLast()
+                            : request.rounds().getFirst();
+            assertThat(deciding.replies())
                     .as("%s: %s", address, request)
                     .filteredOn(ClientObservations.Reply::counted)
                     .hasSizeGreaterThanOrEqualTo(
-                            Integer.parseInt(last.quorum().replaceAll("\\D", "")));
+                            Integer.parseInt(request.why().replaceFirst(".*?(\\d+)\\).*", "$1")))
+                    .allSatisfy(reply ->
+                            assertThat(request.why().split("\\(")[0])
+                                    .contains(reply.node().split(" ")[0]));
             if (!List.of("done", "nothing").contains(answer.label())) {
                 assertThat(
                                 request.rounds().getFirst().replies().stream()

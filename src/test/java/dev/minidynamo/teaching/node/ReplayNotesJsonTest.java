@@ -2,6 +2,8 @@ package dev.minidynamo.teaching.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.store.coordinator.operation.DecidingCause;
+import dev.minidynamo.store.coordinator.operation.Exclusion;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswer;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport.Round;
@@ -58,7 +60,8 @@ class ReplayNotesJsonTest {
                         ReplicaAnswer.Kind.REFUSED,
                         VERSION,
                         List.of(VERSION),
-                        true,
+                        false,
+                        Exclusion.of(Exclusion.Reason.CATCHING_UP).withHintAt(N2),
                         1,
                         Reply.Refused.CATCHING_UP,
                         "");
@@ -76,7 +79,10 @@ class ReplayNotesJsonTest {
                 new Note.Told(
                         1,
                         KEY,
-                        RecordedClientResult.of(new WriteOutcome.Rejected("no", 1, 2, report))),
+                        RecordedClientResult.of(
+                                new WriteOutcome.Rejected(
+                                        DecidingCause.Plain.OVERLOADED, 1, 2, report),
+                                N2)),
                 new Note.Sent(2, KEY, N2, new Request.Write(KEY, LIVE, Request.Cause.HINT, N2)),
                 new Note.Received(2, KEY, N2, new Request.Read(KEY, VERSION, true)),
                 new Note.Heard(2, KEY, new Reply.Failed(Reply.Failure.TIMEOUT, "late")),

@@ -61,13 +61,12 @@ class ReplayTest {
         var read =
                 nodes.replay("lunch").recording().told().requests().getLast().rounds().getFirst();
 
-        assertThat(read.quorum()).isEqualTo("R = 2");
+        assertThat(nodes.replay("lunch").recording().told().requests().getLast().why())
+                .isEqualTo("n1 and n3 have answered (R=2). n1 cannot reach n2.");
         assertThat(read.replies())
                 .extracting(reply -> reply.node() + " " + reply.meaning() + " " + reply.counted())
                 .containsExactlyInAnyOrder(
-                        "n1 had soup true",
-                        "n2 is down, so it was not asked false",
-                        "n3 had soup true");
+                        "n1 had soup true", "n2 was not asked false", "n3 had soup true");
     }
 
     @Test

@@ -7,11 +7,10 @@ import dev.minidynamo.store.replica.LargeReadLimit;
 /** Counts the bytes of the values that unfinished requests keep in memory (promise P12). */
 public final class BytesInFlight {
 
-    /** The reason why a request is refused while the memory is full. */
-    public static final String OVERLOADED = "overloaded: too many bytes in unfinished requests";
-
     /** Takes the place of a replica's value for which this node has no memory. */
-    public static final Reply NO_MEMORY = new Reply.Refused(Reply.Reason.OVERLOADED, OVERLOADED);
+    public static final Reply NO_MEMORY =
+            new Reply.Refused(
+                    Reply.Reason.OVERLOADED, "overloaded: too many bytes in unfinished requests");
 
     private final long maxBytes;
     private long total;

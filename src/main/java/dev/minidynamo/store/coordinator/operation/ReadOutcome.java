@@ -32,6 +32,10 @@ public sealed interface ReadOutcome {
                 : new NotFound(newest, rounds);
     }
 
+    default DecidingCause cause() {
+        return DecidingCause.Quorum.reachedIn(DecidingCause.Stage.READ, rounds().asked());
+    }
+
     /** Returns what each node answered when it was asked for its copy. */
     default List<ReplicaAnswer> replicas() {
         return rounds().asked().replicas();
@@ -94,16 +98,6 @@ public sealed interface ReadOutcome {
     record NotFound(@Nullable Cell winner, ReplicaAnswersReport rounds) implements ReadOutcome {}
 
     /** Fewer than R replicas answered, or fewer than W stored the answer of a strict read. */
-    record Unavailable(
-            String why,
-            @Nullable String advice,
-            int answered,
-            int needed,
-            ReplicaAnswersReport rounds)
-            implements ReadOutcome {
-
-        public Unavailable(String why, int answered, int needed, ReplicaAnswersReport rounds) {
-            this(why, null, answered, needed, rounds);
-        }
-    }
+    record Unavailable(DecidingCause cause, int answered, int needed, ReplicaAnswersReport rounds)
+            implements ReadOutcome {}
 }

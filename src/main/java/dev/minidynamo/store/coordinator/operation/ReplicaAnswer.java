@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * @param siblings the versions of the values in the node's copy, if that copy keeps siblings;
  *     otherwise null
  * @param counted whether the answer counts toward the quorum of its round
+ * @param exclusion why the answer does not count; null if it counts
  * @param refusal the reply if the node has refused the request; otherwise null
  */
 public record ReplicaAnswer(
@@ -28,6 +29,7 @@ public record ReplicaAnswer(
         @Nullable Version version,
         @Nullable List<Version> siblings,
         boolean counted,
+        @Nullable Exclusion exclusion,
         long elapsedMicros,
         Reply.@Nullable Refused refusal,
         String detail) {

@@ -26,6 +26,14 @@ public record ReplicaAnswersReport(
         this(strict, asked, stored, List.of(), 0);
     }
 
+    /** Returns the last round in which a conditional write has read the client's key, or null. */
+    public @Nullable Step lastReadOfKey() {
+        return steps.reversed().stream()
+                .filter(step -> step.subject() == null && !step.stores())
+                .findFirst()
+                .orElse(null);
+    }
+
     public ReplicaAnswersReport withWait(long micros) {
         return new ReplicaAnswersReport(strict, asked, stored, steps, micros);
     }
@@ -43,6 +51,12 @@ public record ReplicaAnswersReport(
 
         /** A round that did not take place. */
         public static final Round NONE = new Round(0, List.of());
+
+        public List<Vote> votes() {
+            return replicas.stream()
+                    .map(node -> new Vote(node.node(), node.fallbackFor(), node.exclusion()))
+                    .toList();
+        }
 
         boolean hasOverloadedReplica() {
             return replicas.stream().anyMatch(node -> node.isRefusal(Reply.Reason.OVERLOADED));

@@ -43,13 +43,15 @@ public final class UnheardMembers {
      * not so if a member is down, or if W of them are too full to catch up; the answer then names
      * them.
      */
-    public @Nullable String refusal(Ring ring, Predicate<NodeId> isUp) {
+    public @Nullable DecidingCause refusal(Ring ring, Predicate<NodeId> isUp) {
         int w = ring.members().config().w();
         if (nodes.size() < w || stuck.size() >= w || !ring.nodes().stream().allMatch(isUp)) {
             return null;
         }
-        return "all members are up, but "
-                + String.join(" and ", nodes.stream().map(NodeId::value).toList())
-                + " could not answer yet";
+        return asCause(ring);
+    }
+
+    public DecidingCause asCause(Ring ring) {
+        return new DecidingCause.Unheard(toList(), ring.members().config().w());
     }
 }

@@ -1,5 +1,7 @@
 package dev.minidynamo.store.coordinator.operation;
 
+import dev.minidynamo.store.coordinator.operation.DecidingCause.Quorum;
+import dev.minidynamo.store.coordinator.operation.DecidingCause.Stage;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 
@@ -11,6 +13,8 @@ import java.util.List;
 public sealed interface WriteOutcome {
 
     ReplicaAnswersReport rounds();
+
+    DecidingCause cause();
 
     /**
      * Returns each node's answer to the write. If the write ended before it was sent to all
@@ -27,28 +31,26 @@ public sealed interface WriteOutcome {
     }
 
     /** At least W nodes durably hold this version, or one that supersedes it. */
-    record Written(Version version, ReplicaAnswersReport rounds) implements WriteOutcome {}
+    record Written(Version version, ReplicaAnswersReport rounds) implements WriteOutcome {
 
-    /**
-     * No replica has stored the write, and it will never appear.
-     *
-     * @param advice what the client can do, or null if it should just retry at another node
-     */
-    record Rejected(
-            String why, @Nullable String advice, int live, int needed, ReplicaAnswersReport rounds)
-            implements WriteOutcome {
-
-        public Rejected(String why, int live, int needed, ReplicaAnswersReport rounds) {
-            this(why, null, live, needed, rounds);
+        /**
+         * A conditional write ends with a read if it finds that another request has finished it.
+         */
+        @Override
+        public DecidingCause cause() {
+            return rounds.stored().replicas().isEmpty()
+                    ? Quorum.reachedIn(Stage.AGREEMENT_READ, rounds.asked())
+                    : Quorum.reachedIn(
+                            rounds.steps().isEmpty() ? Stage.WRITE : Stage.COMMIT, rounds.stored());
         }
     }
 
-    /** The write was not stored; {@code why} says what the client must do first. */
-    record Conflict(String why, ReplicaAnswersReport rounds) implements WriteOutcome {
+    /** No replica has stored the write, and it will never appear. */
+    record Rejected(DecidingCause cause, int live, int needed, ReplicaAnswersReport rounds)
+            implements WriteOutcome {}
 
-        public static final String FOREIGN_CONTEXT =
-                "the context is none that this cluster has given";
-    }
+    /** The write was not stored, and its client must first read the key. */
+    record Conflict(DecidingCause cause, ReplicaAnswersReport rounds) implements WriteOutcome {}
 
     /**
      * The condition of the write is false. The write was not stored, and will never appear.
@@ -56,24 +58,43 @@ public sealed interface WriteOutcome {
      * @param current the version of the key's value, or null if the key has no value
      */
     record ConditionFailed(@Nullable Version current, ReplicaAnswersReport rounds)
-            implements WriteOutcome {}
+            implements WriteOutcome {
+
+        @Override
+        public DecidingCause cause() {
+            ReplicaAnswersReport.Step read = rounds.lastReadOfKey();
+            return new DecidingCause.ConditionFalse(
+                    current,
+                    Quorum.reachedIn(
+                            Stage.AGREEMENT_READ, read == null ? rounds.asked() : read.round()));
+        }
+    }
 
     /**
      * A conditional write was proposed, but its coordinator could not finish it or find out whether
      * another one has. It may have taken effect, or may do so later.
      */
-    record Unsettled(String why, int needed, ReplicaAnswersReport rounds) implements WriteOutcome {}
+    record Unsettled(DecidingCause cause, int needed, ReplicaAnswersReport rounds)
+            implements WriteOutcome {}
 
     /**
      * Fewer than W replicas acknowledged the write, and it may appear later. {@code repeatWith} is
      * the context for repeating the write, or null if none is needed.
      */
     record Indeterminate(
-            int acks, int needed, @Nullable Siblings repeatWith, ReplicaAnswersReport rounds)
+            DecidingCause cause,
+            int acks,
+            int needed,
+            @Nullable Siblings repeatWith,
+            ReplicaAnswersReport rounds)
             implements WriteOutcome {}
 
     /** Fewer than W replicas acknowledged, because disks are full. The write may appear later. */
     record DiskFull(
-            int acks, int needed, @Nullable Siblings repeatWith, ReplicaAnswersReport rounds)
+            DecidingCause cause,
+            int acks,
+            int needed,
+            @Nullable Siblings repeatWith,
+            ReplicaAnswersReport rounds)
             implements WriteOutcome {}
 }

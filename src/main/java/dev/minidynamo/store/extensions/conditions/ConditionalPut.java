@@ -1,5 +1,6 @@
 package dev.minidynamo.store.extensions.conditions;
 
+import dev.minidynamo.store.coordinator.operation.DecidingCause;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.extensions.conditions.StrictRounds.Copies;
 import dev.minidynamo.store.model.Cell;
@@ -61,8 +62,7 @@ final class ConditionalPut implements Proposer<WriteOutcome> {
                 proposed = null;
                 yield resultOfRead(key, rounds);
             }
-            case UNKNOWN ->
-                    failure("other writes have changed this key in the meantime", null, rounds);
+            case UNKNOWN -> failure(DecidingCause.Plain.OVERTAKEN, rounds);
         };
     }
 
@@ -85,7 +85,7 @@ final class ConditionalPut implements Proposer<WriteOutcome> {
     public WriteOutcome resultWithoutChange(Copies key, StrictRounds rounds) {
         return proposed == null
                 ? new WriteOutcome.ConditionFailed(checked, rounds.report())
-                : failure("the value expired after the write had been proposed", null, rounds);
+                : failure(DecidingCause.Plain.EXPIRED_AFTER_PROPOSAL, rounds);
     }
 
     @Override
@@ -96,14 +96,14 @@ final class ConditionalPut implements Proposer<WriteOutcome> {
     }
 
     @Override
-    public WriteOutcome failure(String why, @Nullable String advice, StrictRounds rounds) {
+    public WriteOutcome failure(DecidingCause cause, StrictRounds rounds) {
         if (rounds.failedForFullDisk()) {
-            return new WriteOutcome.DiskFull(0, w, null, rounds.report());
+            return new WriteOutcome.DiskFull(cause, 0, w, null, rounds.report());
         }
         return proposed == null
                 ? new WriteOutcome.Rejected(
-                        why, advice, rounds.replicas().reachableCopies(), w, rounds.report())
-                : new WriteOutcome.Unsettled(why, w, rounds.report());
+                        cause, rounds.replicas().reachableCopies(), w, rounds.report())
+                : new WriteOutcome.Unsettled(cause, w, rounds.report());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.minidynamo.store.extensions.conditions;
 
+import dev.minidynamo.store.coordinator.operation.DecidingCause.NotStrict;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
@@ -28,32 +29,22 @@ public record ConditionalWrite(Key key, @Nullable ValueToWrite value, WriteCondi
     }
 
     /**
-     * Returns why a write with these settings cannot have a condition, and what its client can do.
-     * Returns null if the write is strict (P5), and so can have one.
+     * Returns why a write with these settings cannot have a condition, or null if it is strict
+     * (P5).
      */
-    public static @Nullable String whyNotStrict(
+    public static @Nullable NotStrict whyNotStrict(
             OperationOptions options, ClusterConfig cluster, boolean keepsSiblings) {
         if (keepsSiblings) {
-            return "this key keeps concurrent values, so a write of it cannot have a condition;"
-                    + " send the Dynamo-Context of your read instead, or use a key whose prefix"
-                    + " is not listed under \"siblings\" in nodes.json";
+            return new NotStrict(NotStrict.Reason.KEEPS_SIBLINGS, cluster);
         }
         if (options.mode() != QuorumMode.STRICT) {
-            return "a write with a condition is always strict; leave out mode=sloppy";
+            return new NotStrict(NotStrict.Reason.SLOPPY_MODE, cluster);
         }
         if (cluster.r() + cluster.w() <= cluster.n()) {
-            return "a condition needs R + W > N, but this cluster has R="
-                    + cluster.r()
-                    + ", W="
-                    + cluster.w()
-                    + " and N="
-                    + cluster.n()
-                    + "; raise r or w in nodes.json";
+            return new NotStrict(NotStrict.Reason.QUORUMS_DO_NOT_OVERLAP, cluster);
         }
         if (options.quorum() < cluster.w()) {
-            return "a write with a condition needs at least w="
-                    + cluster.w()
-                    + ", the cluster's W; leave out w, or raise it";
+            return new NotStrict(NotStrict.Reason.W_TOO_LOW, cluster);
         }
         return null;
     }

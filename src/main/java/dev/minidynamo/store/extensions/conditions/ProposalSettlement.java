@@ -1,5 +1,6 @@
 package dev.minidynamo.store.extensions.conditions;
 
+import dev.minidynamo.store.coordinator.operation.DecidingCause;
 import dev.minidynamo.store.extensions.conditions.StrictRounds.Copies;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Version;
@@ -29,7 +30,7 @@ record ProposalSettlement(Version abandonedBallot) implements Proposer<Boolean> 
     }
 
     @Override
-    public Boolean failure(String why, @Nullable String advice, StrictRounds rounds) {
+    public Boolean failure(DecidingCause cause, StrictRounds rounds) {
         return false;
     }
 }

@@ -1,5 +1,6 @@
 package dev.minidynamo.store.extensions.conditions;
 
+import dev.minidynamo.store.coordinator.operation.DecidingCause;
 import dev.minidynamo.store.extensions.conditions.StrictRounds.Copies;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Version;
@@ -36,10 +37,8 @@ interface Proposer<R> {
         return null;
     }
 
-    /**
-     * Returns the result of a request that gives up. A null advice means to retry at another node.
-     */
-    R failure(String why, @Nullable String advice, StrictRounds rounds);
+    /** Returns the result of a request that gives up. */
+    R failure(DecidingCause cause, StrictRounds rounds);
 
     /** Records a version that has been in the key. */
     default void observeKey(@Nullable Version version) {}

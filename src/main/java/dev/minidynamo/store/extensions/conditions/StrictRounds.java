@@ -6,6 +6,8 @@ import dev.minidynamo.store.coordinator.RequestRound;
 import dev.minidynamo.store.coordinator.RequiredQuorums;
 import dev.minidynamo.store.coordinator.RoundRunner;
 import dev.minidynamo.store.coordinator.WriteRound;
+import dev.minidynamo.store.coordinator.operation.DecidingCause;
+import dev.minidynamo.store.coordinator.operation.DecidingCause.Stage;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswer;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport;
@@ -65,7 +67,7 @@ final class StrictRounds {
     private final RoundRunner runner;
     private final long waitedNanos;
     private final SuccessListener onSuccess;
-    private final Consumer<String> onFailure;
+    private final Consumer<DecidingCause> onFailure;
     private final List<StartedRound> started = new ArrayList<>();
     private boolean failedForFullDisk;
 
@@ -80,7 +82,7 @@ final class StrictRounds {
             RoundRunner runner,
             long waitedNanos,
             SuccessListener onSuccess,
-            Consumer<String> onFailure) {
+            Consumer<DecidingCause> onFailure) {
         this.key = key;
         this.replicas = replicas;
         this.quorums =
@@ -118,7 +120,10 @@ final class StrictRounds {
                 timed(
                         /* stores= */ false,
                         () -> next.accept(new Copies(asked, round.newest(), round))),
-                () -> onFailure.accept(round.whyFailed()));
+                () ->
+                        onFailure.accept(
+                                round.failure(
+                                        Stage.AGREEMENT_READ, runner.deadline().timeoutMillis())));
     }
 
     private void writeBack(Copies read, Runnable next) {
@@ -150,7 +155,9 @@ final class StrictRounds {
                 timed(/* stores= */ true, next),
                 () -> {
                     failedForFullDisk = round.hasFullDisk();
-                    onFailure.accept(whyFailed(round));
+                    onFailure.accept(
+                            round.failure(
+                                    stageOf(round.write()), runner.deadline().timeoutMillis()));
                 });
     }
 
@@ -162,17 +169,11 @@ final class StrictRounds {
         };
     }
 
-    private String whyFailed(WriteRound round) {
-        HiddenKey role = HiddenKey.roleOf(round.write().key());
-        boolean isWriteBack = round.write().cause() == Request.Cause.READ_REPAIR;
-        String cell = isWriteBack ? "current version of the key" : "agreed version of the key";
-        return "too few replicas have stored the "
-                + (role == null ? cell : role.word())
-                + " ("
-                + round.filled()
-                + " acknowledged, W="
-                + quorums.w()
-                + ")";
+    private static Stage stageOf(Request.Write write) {
+        if (write.key().isHidden()) {
+            return Stage.AGREEMENT_STORE;
+        }
+        return write.cause() == Request.Cause.READ_REPAIR ? Stage.WRITE_BACK : Stage.COMMIT;
     }
 
     // ---- what the replicas answered

@@ -3,6 +3,7 @@ package dev.minidynamo.store.extensions.lists;
 import dev.minidynamo.store.context.ClusterStart;
 import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.coordinator.operation.BytesInFlight;
+import dev.minidynamo.store.coordinator.operation.DecidingCause;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.UnheardMembers;
 import dev.minidynamo.store.extensions.lists.ListRound.Candidates;
@@ -56,8 +57,6 @@ final class ListOperation {
      * meanwhile.
      */
     private static final int TRANSIT_ROUNDS = 2;
-
-    private static final String OVERLOADED = "this node is " + BytesInFlight.OVERLOADED;
 
     private final NodeContext nodeContext;
     private final OperationOptions options;
@@ -113,7 +112,7 @@ final class ListOperation {
     void start() {
         memory.release();
         if (memory.isNodeFull()) {
-            fail(OVERLOADED, 0);
+            fail(DecidingCause.Plain.OVERLOADED, 0);
         } else {
             transitRoundsLeft = options.complete() ? TRANSIT_ROUNDS : 0;
             ask(List.of());
@@ -158,7 +157,7 @@ final class ListOperation {
         } else if (memory.isEmpty() && memory.isNodeHalfFull()) {
             // The other half is for single requests. A list that holds a page goes on, and frees
             // it.
-            fail(OVERLOADED, 0);
+            fail(DecidingCause.Plain.OVERLOADED, 0);
         } else {
             if (reply instanceof Reply.Listed listed) {
                 listed.page().entries().forEach(entry -> memory.add(ListRound.memoryOf(entry)));
@@ -174,9 +173,7 @@ final class ListOperation {
         if (hasTimeSince(startedMillis)) {
             start();
         } else {
-            fail(
-                    "the ring has changed, and the time is too short to begin again",
-                    asking.answered());
+            fail(DecidingCause.Plain.RING_CHANGED, asking.answered());
         }
     }
 
@@ -209,8 +206,7 @@ final class ListOperation {
             round = null;
             nodeContext.scheduler().after(ClusterStart.RETRY_MILLIS, this::start);
         } else {
-            clusterStart.explain(
-                    failed.whyFailed(), (cause, advice) -> fail(cause, advice, failed.answered()));
+            fail(failed.failure().orObstacleOf(clusterStart), failed.answered());
         }
     }
 
@@ -235,7 +231,7 @@ final class ListOperation {
 
     /** Skips an empty page if more keys follow and there is time. */
     private void answerOrContinue(ListOutcome outcome) {
-        String refusal =
+        DecidingCause refusal =
                 outcome instanceof ListOutcome.Page
                         ? unheard.refusal(ring, failureDetector::isUp)
                         : null;
@@ -252,13 +248,8 @@ final class ListOperation {
         }
     }
 
-    private void fail(String cause, int answered) {
-        fail(cause, null, answered);
-    }
-
-    private void fail(String cause, @Nullable String advice, int answered) {
-        String why = "the keys cannot be listed, because " + cause;
-        answer(new ListOutcome.Unavailable(why, advice, answered, options.quorum()));
+    private void fail(DecidingCause cause, int answered) {
+        answer(new ListOutcome.Unavailable(cause, answered, options.quorum()));
     }
 
     private void answer(ListOutcome outcome) {

@@ -1,5 +1,6 @@
 package dev.minidynamo.store.extensions.lists;
 
+import dev.minidynamo.store.coordinator.operation.DecidingCause;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
@@ -27,11 +28,5 @@ public sealed interface ListOutcome {
             implements ListOutcome {}
 
     /** Too few nodes answered for at least one partition or key. */
-    record Unavailable(String why, @Nullable String advice, int answered, int needed)
-            implements ListOutcome {
-
-        public Unavailable(String why, int answered, int needed) {
-            this(why, null, answered, needed);
-        }
-    }
+    record Unavailable(DecidingCause cause, int answered, int needed) implements ListOutcome {}
 }

@@ -1,9 +1,12 @@
 package dev.minidynamo.store.extensions.lists;
 
+import dev.minidynamo.store.coordinator.operation.DecidingCause;
+import dev.minidynamo.store.coordinator.operation.Exclusion;
 import dev.minidynamo.store.coordinator.operation.FullOwnerRule;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.UnheardMembers;
+import dev.minidynamo.store.coordinator.operation.Vote;
 import dev.minidynamo.store.coordinator.operation.VoteCount;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
@@ -16,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -63,9 +65,6 @@ final class ListRound {
      * @param onlyDeletes whether the page has passed nothing but dead cells in transit
      */
     record Candidates(List<Candidate> keys, @Nullable Key next, boolean onlyDeletes) {}
-
-    private static final String UNREACHABLE = "cannot be reached";
-    private static final String LATE = "did not answer in time";
 
     private final Ring ring;
     private final OperationOptions options;
@@ -166,37 +165,41 @@ final class ListRound {
                         .orElse(0);
     }
 
-    /** Names the nodes whose answers do not count, such as "n1 and n2 cannot be reached". */
-    String whyFailed() {
-        Map<String, List<String>> nodesByCause = new LinkedHashMap<>();
-        for (NodeId node : ring.nodes()) {
-            if (!withAllData.contains(node)) {
-                nodesByCause
-                        .computeIfAbsent(causeOf(node), _ -> new ArrayList<>())
-                        .add(node.value());
-            }
-        }
-        List<String> clauses = new ArrayList<>();
-        nodesByCause.forEach((cause, nodes) -> {
-            String last = nodes.removeLast();
-            String others = nodes.isEmpty() ? "" : String.join(", ", nodes) + " and ";
-            clauses.add(others + last + " " + cause);
-        });
-        return String.join("; ", clauses);
+    /**
+     * Returns why the round has failed, with the owners of the partition that has the fewest
+     * answers.
+     */
+    DecidingCause failure() {
+        List<NodeId> owners =
+                ring.preferenceLists().stream()
+                        .map(PreferenceList::owners)
+                        .min(
+                                Comparator.comparingLong(nodes ->
+                                        nodes.stream().filter(withAllData::contains).count()))
+                        .orElseThrow();
+        List<Vote> votes =
+                owners.stream().map(node -> new Vote(node, null, exclusionOf(node))).toList();
+        return new DecidingCause.Quorum(
+                DecidingCause.Stage.LIST,
+                DecidingCause.Quorum.State.MISSED,
+                options.quorum(),
+                votes,
+                owners,
+                options.timeoutMillis());
     }
 
-    private String causeOf(NodeId node) {
+    private @Nullable Exclusion exclusionOf(NodeId node) {
+        if (withAllData.contains(node)) {
+            return null;
+        }
         Reply failure = failures.get(node);
-        if (failure instanceof Reply.Refused(Reply.Reason reason, String detail)) {
-            return reason == Reply.Reason.DEADLINE_PASSED ? LATE : "refused (" + detail + ")";
+        if (failure != null) {
+            return Exclusion.ofFailure(failure);
         }
-        if (failure instanceof Reply.Failed(Reply.Failure kind, String _)) {
-            return switch (kind) {
-                case TIMEOUT, NOT_SENT -> LATE;
-                case UNREACHABLE, BROKEN -> UNREACHABLE;
-            };
-        }
-        return pages.containsKey(node) ? "must still copy data from other nodes" : UNREACHABLE;
+        return Exclusion.of(
+                pages.containsKey(node)
+                        ? Exclusion.Reason.CATCHING_UP
+                        : Exclusion.Reason.UNREACHABLE);
     }
 
     /** Like a sloppy read, a sloppy list waits for the fallbacks of an owner that has failed. */

@@ -10,6 +10,7 @@ import dev.minidynamo.store.extensions.conditions.ConditionalWrite;
 import dev.minidynamo.store.extensions.conditions.ConditionalWriteCoordinator;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.teaching.recording.RecordedClientResult;
 import dev.minidynamo.teaching.replay.capture.Note.Operation;
 
@@ -22,6 +23,7 @@ import java.util.function.Function;
 /** Notes the requests of clients and their answers, around the coordinators of a node. */
 final class ClientRequestNoteTaker {
 
+    private final NodeId self;
     private final ReplayNoteBuffer buffer;
 
     /**
@@ -30,7 +32,8 @@ final class ClientRequestNoteTaker {
      */
     private final Runnable noteRingAndFaults;
 
-    ClientRequestNoteTaker(ReplayNoteBuffer buffer, Runnable noteRingAndFaults) {
+    ClientRequestNoteTaker(NodeId self, ReplayNoteBuffer buffer, Runnable noteRingAndFaults) {
+        this.self = self;
         this.buffer = buffer;
         this.noteRingAndFaults = noteRingAndFaults;
     }
@@ -91,7 +94,13 @@ final class ClientRequestNoteTaker {
         Operation operation = value == null ? Operation.DELETE : Operation.WRITE;
         String text =
                 value == null ? "" : ReplayValueTruncator.text(value.bytes(), value.contentType());
-        return noted(key, operation, text, conditional, RecordedClientResult::of, done);
+        return noted(
+                key,
+                operation,
+                text,
+                conditional,
+                outcome -> RecordedClientResult.of(outcome, self),
+                done);
     }
 
     private Consumer<ReadOutcome> notedRead(Key key, Consumer<ReadOutcome> done) {
@@ -105,17 +114,19 @@ final class ClientRequestNoteTaker {
     }
 
     /** Returns the answer with shortened values. */
-    private static RecordedClientResult answer(Key key, ReadOutcome outcome) {
+    private RecordedClientResult answer(Key key, ReadOutcome outcome) {
         return switch (outcome) {
             case ReadOutcome.Value(var cell, var rounds) ->
                     RecordedClientResult.of(
-                            key, new ReadOutcome.Value(ReplayValueTruncator.of(cell), rounds));
+                            key,
+                            new ReadOutcome.Value(ReplayValueTruncator.of(cell), rounds),
+                            self);
             case ReadOutcome.Several(var held, var alive, var rounds) -> {
                 List<Cell.Live> values = alive.stream().map(ReplayValueTruncator::of).toList();
                 yield RecordedClientResult.of(
-                        key, new ReadOutcome.Several(held.context(), values, rounds));
+                        key, new ReadOutcome.Several(held.context(), values, rounds), self);
             }
-            default -> RecordedClientResult.of(key, outcome);
+            default -> RecordedClientResult.of(key, outcome, self);
         };
     }
 

@@ -82,7 +82,8 @@ public final class NoteTakingAssembly extends NodeAssembly {
     }
 
     private ClientRequestNoteTaker requestNotes(NodeContext nodeContext) {
-        return new ClientRequestNoteTaker(buffer, () -> noteRingAndFaults(nodeContext.ring()));
+        return new ClientRequestNoteTaker(
+                nodeContext.self(), buffer, () -> noteRingAndFaults(nodeContext.ring()));
     }
 
     @Override

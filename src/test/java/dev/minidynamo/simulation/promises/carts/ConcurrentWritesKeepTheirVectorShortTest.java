@@ -8,6 +8,7 @@ import static dev.minidynamo.store.coordinator.operation.QuorumMode.SLOPPY;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.api.CauseText;
 import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.store.antientropy.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
@@ -16,6 +17,7 @@ import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.storage.StoreOptions;
@@ -92,7 +94,10 @@ class ConcurrentWritesKeepTheirVectorShortTest {
     private void ended(WriteOutcome outcome) {
         ended++;
         outcomes.merge(outcome.getClass().getSimpleName(), 1, Integer::sum);
-        refusal = outcome instanceof WriteOutcome.Conflict conflict ? conflict.why() : refusal;
+        refusal =
+                outcome instanceof WriteOutcome.Conflict conflict
+                        ? CauseText.of(conflict, new NodeId("n1"))
+                        : refusal;
         write();
     }
 }

@@ -11,9 +11,11 @@ import static dev.minidynamo.simulation.story.StoryTerms.w;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.api.CauseText;
 import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,8 +43,8 @@ class ASleepDuringASplitIsExplainedTest {
                 .isInstanceOfSatisfying(
                         WriteOutcome.Rejected.class,
                         rejected ->
-                                assertThat(rejected.why())
-                                        .endsWith("end the split or restart this node"));
+                                assertThat(CauseText.of(rejected, new NodeId("n1")))
+                                        .contains("end the split or restart this node"));
     }
 
     @Test

@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.simulation.story.PendingAnswer;
 import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.simulation.story.StoryClient;
-import dev.minidynamo.store.coordinator.operation.BytesInFlight;
+import dev.minidynamo.store.coordinator.operation.DecidingCause;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.teaching.simulator.SimNodeOptions;
@@ -126,7 +126,7 @@ class ContentionIsBoundedTest {
 
         assertThat(reasonsForRejection(writes))
                 .isNotEmpty()
-                .allMatch(why -> why.contains("other conditional writes"));
+                .allMatch(DecidingCause.Plain.CONTENDED::equals);
     }
 
     /** Each of these conditions stays true, so no client leaves the queue early. */
@@ -147,11 +147,12 @@ class ContentionIsBoundedTest {
         assertThat(reasonsForRejection(writes)).isEmpty();
     }
 
-    private static List<String> reasonsForRejection(List<PendingAnswer<WriteOutcome>> writes) {
+    private static List<DecidingCause> reasonsForRejection(
+            List<PendingAnswer<WriteOutcome>> writes) {
         return writes.stream()
                 .map(PendingAnswer::answer)
                 .filter(WriteOutcome.Rejected.class::isInstance)
-                .map(outcome -> ((WriteOutcome.Rejected) outcome).why())
+                .map(WriteOutcome::cause)
                 .toList();
     }
 
@@ -172,8 +173,7 @@ class ContentionIsBoundedTest {
 
         assertThat(reasonsForRejection(List.of(late)))
                 .singleElement()
-                .asString()
-                .contains("deadline passed");
+                .isInstanceOf(DecidingCause.DeadlinePassed.class);
         assertThat(story.get(N2, SEAT, QUORUM)).isMissing();
     }
 
@@ -202,7 +202,7 @@ class ContentionIsBoundedTest {
 
         // An admitted write holds its own value, and the old value from each of its two reads.
         assertThat(most).isLessThan(3L * (SimNodeOptions.MAX_IN_FLIGHT_BYTES + 2 * valueBytes));
-        assertThat(reasonsForRejection(writes)).contains(BytesInFlight.OVERLOADED);
+        assertThat(reasonsForRejection(writes)).contains(DecidingCause.Plain.OVERLOADED);
         assertThat(writes).anyMatch(write -> write.answer() instanceof WriteOutcome.Written);
         assertThat(bytesInFlight()).isZero();
     }

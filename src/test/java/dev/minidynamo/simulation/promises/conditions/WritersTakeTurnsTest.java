@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.simulation.story.PendingAnswer;
 import dev.minidynamo.simulation.story.RequestFate;
 import dev.minidynamo.simulation.story.Story;
+import dev.minidynamo.store.coordinator.operation.DecidingCause;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.extensions.conditions.WriteCondition;
@@ -136,7 +137,7 @@ class WritersTakeTurnsTest {
                 .allMatch(outcome ->
                         outcome instanceof WriteOutcome.Written
                                 || (outcome instanceof WriteOutcome.Rejected rejected
-                                        && rejected.why().contains("other conditional writes")));
+                                        && rejected.cause() == DecidingCause.Plain.CONTENDED));
     }
 
     @Test
@@ -146,8 +147,8 @@ class WritersTakeTurnsTest {
 
         assertThat(burst(18))
                 .allSatisfy(outcome ->
-                        assertThat(((WriteOutcome.Rejected) outcome).why())
-                                .doesNotContain("other conditional writes"));
+                        assertThat(((WriteOutcome.Rejected) outcome).cause())
+                                .isNotEqualTo(DecidingCause.Plain.CONTENDED));
     }
 
     @Test
@@ -273,10 +274,9 @@ class WritersTakeTurnsTest {
                 .extracting(write -> large.waitForAnswer(write, seconds(3)))
                 .extracting(outcome ->
                         outcome instanceof WriteOutcome.Rejected rejected
-                                ? rejected.why()
+                                ? rejected.cause().toString()
                                 : outcome.getClass().getSimpleName())
-                .filteredOn(result ->
-                        !result.equals("Written") && !result.contains("other conditional writes"))
+                .filteredOn(result -> !result.equals("Written") && !result.equals("CONTENDED"))
                 .hasSizeLessThanOrEqualTo(maxUndecided)
                 .isSubsetOf("Unsettled");
     }
@@ -311,7 +311,7 @@ class WritersTakeTurnsTest {
                         story.clientOf(near).writeIf(SEAT, text("Ann"), PRESENT, hurried),
                         seconds(1));
 
-        assertThat(((WriteOutcome.Rejected) late).why()).contains("other conditional writes");
+        assertThat(((WriteOutcome.Rejected) late).cause()).isEqualTo(DecidingCause.Plain.CONTENDED);
     }
 
     @Test

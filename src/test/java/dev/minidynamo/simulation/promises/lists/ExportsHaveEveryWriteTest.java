@@ -12,6 +12,7 @@ import static dev.minidynamo.simulation.story.StoryTerms.w;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.api.CauseText;
 import dev.minidynamo.simulation.story.PendingAnswer;
 import dev.minidynamo.simulation.story.RequestFate;
 import dev.minidynamo.simulation.story.Story;
@@ -259,6 +260,8 @@ class ExportsHaveEveryWriteTest {
                                 story.clientOf(coordinator).list(100, COMPLETE), seconds(10)))
                 .isInstanceOfSatisfying(
                         ListOutcome.Unavailable.class,
-                        failed -> assertThat(failed.why()).contains("all members are up, but"));
+                        failed ->
+                                assertThat(CauseText.of(failed.cause(), id(0)))
+                                        .contains("n3 and n4 could not answer yet"));
     }
 }

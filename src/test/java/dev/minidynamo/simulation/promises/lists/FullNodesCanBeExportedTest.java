@@ -99,7 +99,10 @@ class FullNodesCanBeExportedTest {
 
         ListOutcome export = list(r(2).withComplete(true));
 
-        assertThat(export instanceof ListOutcome.Unavailable failed ? failed.why() : "")
+        assertThat(
+                        export instanceof ListOutcome.Unavailable failed
+                                ? failed.cause().toString()
+                                : "")
                 .as("the reason why the export of %d keys fails", written.size())
                 .isEmpty();
         assertThat(((ListOutcome.Page) export).entries()).hasSameSizeAs(written);

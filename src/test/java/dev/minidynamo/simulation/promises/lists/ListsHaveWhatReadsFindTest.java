@@ -20,6 +20,7 @@ import static dev.minidynamo.simulation.story.StoryTerms.w;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.api.CauseText;
 import dev.minidynamo.simulation.story.PendingAnswer;
 import dev.minidynamo.simulation.story.RequestFate;
 import dev.minidynamo.simulation.story.Story;
@@ -30,6 +31,7 @@ import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.extensions.lists.ListOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.KeyRange;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
@@ -105,10 +107,13 @@ class ListsHaveWhatReadsFindTest {
         story.waitFor(seconds(5));
         PendingAnswer<ListOutcome> outcome = story.clientOf(N1).list(100, r(3));
         story.waitFor(millis(100));
-        assertThat(outcome.answer())
+        ListOutcome.Unavailable refusal = (ListOutcome.Unavailable) outcome.answer();
+        assertThat(CauseText.of(refusal.cause(), new NodeId("n1")))
                 .isEqualTo(
-                        new ListOutcome.Unavailable(
-                                "the keys cannot be listed, because n3 cannot be reached", 2, 3));
+                        "For some keys, the list needs 3 of the owners n1, n2 and n3 (R=3), but"
+                            + " only n1 and n2 count. n1 cannot reach n3.");
+        assertThat(refusal.answered()).isEqualTo(2);
+        assertThat(refusal.needed()).isEqualTo(3);
     }
 
     @Test

@@ -12,6 +12,7 @@ import static dev.minidynamo.store.coordinator.operation.QuorumMode.STRICT;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.api.CauseText;
 import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.model.NodeId;
@@ -26,17 +27,17 @@ class RefusalsGiveTheTrueReasonTest {
 
     private String whyRefused() {
         WriteOutcome outcome = story.tryPut(N1, key(0), w(2, STRICT));
-        return ((WriteOutcome.Rejected) outcome).why();
+        return CauseText.of(outcome, id(N1));
     }
 
     @Test
     void replicasAreFirstSilentAndThenOutOfReach() {
         story.cut(N1, N2);
         story.cut(N1, N3);
-        assertThat(whyRefused()).isEqualTo("too few of the key's replicas answered in time");
+        assertThat(whyRefused()).contains("n2 and n3 did not answer within");
 
         story.waitFor(seconds(3));
-        assertThat(whyRefused()).isEqualTo("too few of the key's replicas can be reached");
+        assertThat(whyRefused()).contains("n1 cannot reach n2 and n3.");
     }
 
     @Test
@@ -46,7 +47,8 @@ class RefusalsGiveTheTrueReasonTest {
         story.killFor(N3, seconds(10));
         story.waitFor(seconds(5));
 
-        assertThat(whyRefused()).isEqualTo("too few of the key's replicas may answer yet");
+        assertThat(whyRefused())
+                .contains("n2 has refused: the node does not know yet", "n1 cannot reach n3.");
         assertThat(waitsFor(N2)).containsExactly(id(N3));
         assertThat(waitsFor(N1)).isEmpty();
 

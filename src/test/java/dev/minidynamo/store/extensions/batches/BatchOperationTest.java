@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.simulation.story.RequestFate;
 import dev.minidynamo.simulation.story.Story;
+import dev.minidynamo.store.coordinator.operation.DecidingCause;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
@@ -128,8 +129,8 @@ class BatchOperationTest {
         OperationOptions strict = OperationOptions.of(2, STRICT, seconds(2)).withDeadline(deadline);
         assertThat(run(List.of(store(0, 1, strict))).getFirst())
                 .isInstanceOf(WriteOutcome.Rejected.class)
-                .asString()
-                .contains("its deadline passed");
+                .extracting(outcome -> ((WriteOutcome) outcome).cause())
+                .isInstanceOf(DecidingCause.DeadlinePassed.class);
     }
 
     @Test

@@ -20,10 +20,10 @@ class ConditionalWriteTest {
         "2, 2, 2, STRICT, false, null",
         "2, 2, 3, STRICT, false, null",
         "3, 1, 1, STRICT, false, null",
-        "2, 2, 2, SLOPPY, false, mode=sloppy",
-        "2, 2, 2, STRICT, true, Dynamo-Context",
-        "1, 2, 3, STRICT, false, R + W > N",
-        "3, 2, 1, STRICT, false, at least w=2"
+        "2, 2, 2, SLOPPY, false, SLOPPY_MODE",
+        "2, 2, 2, STRICT, true, KEEPS_SIBLINGS",
+        "1, 2, 3, STRICT, false, QUORUMS_DO_NOT_OVERLAP",
+        "3, 2, 1, STRICT, false, W_TOO_LOW"
     })
     void onlyAStrictWriteCanHaveACondition(
             int r, int w, int requestedW, QuorumMode mode, boolean cart, String reason) {
@@ -35,7 +35,7 @@ class ConditionalWriteTest {
                         .toList();
         ClusterConfig cluster = new ClusterConfig("test", members, 8, 3, r, w, List.of());
 
-        String refusal =
+        var refusal =
                 ConditionalWrite.whyNotStrict(
                         OperationOptions.of(requestedW, mode, 1_000), cluster, cart);
 

@@ -2,9 +2,9 @@ package dev.minidynamo.store.extensions.lists;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.api.CauseText;
 import dev.minidynamo.store.coordinator.CoordinatorFixture;
 import dev.minidynamo.store.coordinator.CoordinatorStatus;
-import dev.minidynamo.store.coordinator.operation.BytesInFlight;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.model.Cell;
@@ -89,7 +89,7 @@ class ListOperationTest {
         fixture.silence();
         read("a", VALUE, CoordinatorFixture.FAILED);
         fixture.reads(0, "a", CoordinatorFixture.FAILED);
-        assertThat(((ListOutcome.Unavailable) fixture.listed).why()).contains("the key a");
+        assertThat(whyRefused()).contains("the key a");
     }
 
     @Test
@@ -123,7 +123,7 @@ class ListOperationTest {
             fixture.list(100);
             fixture.lists(2, longKeys);
         }
-        assertRefused(0, "this node is " + BytesInFlight.OVERLOADED);
+        assertRefused(0, "c is overloaded");
 
         fixture.get(2, QuorumMode.SLOPPY);
         read(CoordinatorFixture.KEY.toString(), VALUE, VALUE);
@@ -152,7 +152,7 @@ class ListOperationTest {
         fixture.lists(2, CoordinatorFixture.FAILED);
         assertRefused(
                 1,
-                "%s must still copy data from other nodes; %s did not answer in time"
+                "%s is still catching up; %s did not answer within 1 s"
                         .formatted(fixture.id(0), fixture.id(2)));
     }
 
@@ -164,7 +164,7 @@ class ListOperationTest {
         assertThat(fixture.listed).isNull();
         fixture.lists(2, page(false));
         List<NodeId> down = Stream.of(fixture.id(0), fixture.id(1)).sorted().toList();
-        assertRefused(1, down.get(0) + " and " + down.get(1) + " cannot be reached");
+        assertRefused(1, "c cannot reach " + NodeId.list(down));
     }
 
     @Test
@@ -175,16 +175,17 @@ class ListOperationTest {
         fixture.lists(2, page(false));
         assertRefused(
                 1,
-                "%s refused (it lost its disk); %s cannot be reached"
+                "%s has refused: it lost its disk; The connection to %s has failed"
                         .formatted(fixture.id(0), fixture.id(1)));
     }
 
+    private String whyRefused() {
+        return CauseText.of(((ListOutcome.Unavailable) fixture.listed).cause(), new NodeId("c"));
+    }
+
     private void assertRefused(int answered, String causes) {
-        String prefix = "the keys cannot be listed, because ";
         ListOutcome.Unavailable refusal = (ListOutcome.Unavailable) fixture.listed;
-        assertThat(refusal.why()).startsWith(prefix);
-        assertThat(refusal.why().substring(prefix.length()).split("; "))
-                .containsExactlyInAnyOrder(causes.split("; "));
+        assertThat(whyRefused()).contains(causes.split("; "));
         assertThat(refusal.answered()).isEqualTo(answered);
     }
 

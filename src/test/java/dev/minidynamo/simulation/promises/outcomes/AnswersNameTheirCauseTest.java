@@ -1,0 +1,167 @@
+package dev.minidynamo.simulation.promises.outcomes;
+
+import static dev.minidynamo.simulation.story.StoryTerms.N1;
+import static dev.minidynamo.simulation.story.StoryTerms.N2;
+import static dev.minidynamo.simulation.story.StoryTerms.N3;
+import static dev.minidynamo.simulation.story.StoryTerms.N4;
+import static dev.minidynamo.simulation.story.StoryTerms.id;
+import static dev.minidynamo.simulation.story.StoryTerms.key;
+import static dev.minidynamo.simulation.story.StoryTerms.minutes;
+import static dev.minidynamo.simulation.story.StoryTerms.r;
+import static dev.minidynamo.simulation.story.StoryTerms.seconds;
+import static dev.minidynamo.simulation.story.StoryTerms.text;
+import static dev.minidynamo.simulation.story.StoryTerms.w;
+import static dev.minidynamo.store.coordinator.operation.QuorumMode.STRICT;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.api.CauseText;
+import dev.minidynamo.simulation.story.Story;
+import dev.minidynamo.store.coordinator.operation.OperationOptions;
+import dev.minidynamo.store.coordinator.operation.WriteOutcome;
+import dev.minidynamo.store.extensions.conditions.WriteCondition;
+import dev.minidynamo.store.model.Key;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** Each answer says which quorum applied, which nodes counted, and why the others did not. */
+@Execution(ExecutionMode.CONCURRENT)
+class AnswersNameTheirCauseTest {
+
+    private Story story;
+    private Key key;
+
+    /** Starts a cluster, and chooses a key whose owners are n1, n2 and n3. */
+    private void start(int nodes, int... dead) {
+        story = Story.ofNodes(nodes).start();
+        int number = 0;
+        do {
+            key = key(number++);
+        } while (nodes > 3 && story.node(N1).ring().isOwner(id(N4), key));
+        for (int node : dead) {
+            story.killFor(node, minutes(10));
+        }
+        story.waitFor(seconds(dead.length == 0 ? 0 : 5));
+    }
+
+    private String put(OperationOptions options) {
+        return CauseText.of(story.tryPut(N1, key, options), id(N1));
+    }
+
+    private String get(OperationOptions options) {
+        return CauseText.of(
+                story.waitForAnswer(story.clientOf(N1).get(key, options), seconds(5)), id(N1));
+    }
+
+    private String putIfAbsent() {
+        var write = story.clientOf(N1).writeIf(key, text("v"), WriteCondition.ABSENT, w(2, STRICT));
+        return CauseText.of(story.<WriteOutcome>waitForAnswer(write, seconds(5)), id(N1));
+    }
+
+    @Test
+    void aQuorumOutOfReachNamesTheNodeThatIsMissing() {
+        start(3, N2);
+
+        assertThat(put(w(3)))
+                .isEqualTo(
+                        "The write needs 3 nodes (W=3), but n1 can reach only itself and n3. n1"
+                            + " cannot reach n2. Nothing was stored.");
+        assertThat(put(w(3, STRICT)))
+                .isEqualTo(
+                        "A strict write needs 3 of the owners n1, n2 and n3 (W=3), but n1 can reach"
+                            + " only itself and n3. n1 cannot reach n2. Nothing was stored.");
+        assertThat(get(r(3)))
+                .isEqualTo(
+                        "The read needs 3 answers (R=3), but n1 can reach only itself and n3. n1"
+                            + " cannot reach n2.");
+    }
+
+    @Test
+    void aSuccessNamesTheNodesThatCountAndTheHint() {
+        start(3, N2);
+
+        assertThat(get(r(2)))
+                .isEqualTo(
+                        "n1 and n3 have answered (R=2). n1 cannot reach n2. No node that has"
+                            + " answered has the key.");
+        assertThat(put(w(2)))
+                .isEqualTo(
+                        "n1 and n3 have stored it (W=2). n1 cannot reach n2, and keeps a hint for"
+                            + " it.");
+    }
+
+    @Test
+    void silentNodesAreNamedWithTheTimeout() {
+        start(3);
+        story.cut(N1, N2);
+        story.cut(N1, N3);
+
+        assertThat(put(w(2)))
+                .matches(
+                        "The write needs 2 nodes \\(W=2\\), but only n1 has confirmed it\\. n2 and"
+                            + " n3 did not answer within \\d+ m?s\\. The write may still take"
+                            + " effect\\.");
+    }
+
+    @Test
+    void aHintOnTheCoordinatorsDiskDoesNotCount() {
+        start(3, N2);
+        story.cut(N1, N3);
+
+        assertThat(put(w(2)))
+                .contains(
+                        "only n1 has confirmed it. n1 cannot reach n2, and keeps a hint for it. A"
+                            + " hint on the same disk as the copy of n1 does not count. n3 did not"
+                            + " answer");
+    }
+
+    @Test
+    void aFallbackCountsOnlyInSloppyModeAndOnlyIfItKnowsTheKey() {
+        start(4, N2, N3);
+
+        assertThat(get(r(2)))
+                .isEqualTo(
+                        "The read needs 2 answers (R=2), but only n1 counts. n1 cannot reach n2 and"
+                            + " n3. The fallback n4 does not count without a hint of the key.");
+        assertThat(put(w(2, STRICT)))
+                .isEqualTo(
+                        "A strict write needs 2 of the owners n1, n2 and n3 (W=2), but n1 can reach"
+                            + " only itself. n1 cannot reach n2 and n3. The fallback n4 does not"
+                            + " count. Nothing was stored.");
+        assertThat(put(w(2)))
+                .matches(
+                        "n1 and n4 have stored it \\(W=2\\)\\. n4 stands in for n[23]\\. n1 cannot"
+                            + " reach .*");
+    }
+
+    @Test
+    void aRefusalAlsoNamesADeadNodeThatCouldHaveStoodIn() {
+        start(4, N2, N3, N4);
+
+        assertThat(put(w(2))).contains("n1 cannot reach n2, n3 and n4.");
+    }
+
+    @Test
+    void aConditionalWriteNamesItsAgreementOrItsCondition() {
+        start(3, N2);
+
+        assertThat(putIfAbsent())
+                .startsWith(
+                        "The owners have agreed on the write, and n1 and n3 have stored it (W=2).");
+        assertThat(putIfAbsent())
+                .isEqualTo(
+                        "The condition is false: the key has a value that was written through n1."
+                            + " n1 and n3 have answered (a quorum of 2). n1 cannot reach n2."
+                            + " Nothing was changed.");
+
+        story.killFor(N3, minutes(10));
+        story.waitFor(seconds(5));
+        assertThat(putIfAbsent())
+                .isEqualTo(
+                        "A conditional write has to read from 2 of the owners n1, n2 and n3 (a"
+                            + " quorum of 2), but n1 can reach only itself. n1 cannot reach n2 and"
+                            + " n3. The write has not taken effect, and never will.");
+    }
+}
