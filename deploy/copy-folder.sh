@@ -27,6 +27,8 @@ for file in cluster-id ring earlier; do
   [ ! -e "$from/$file" ] || cp "$from/$file" "$work"
 done
 cp "$from/kv/complete" "$log"
+# By this file, a node recognises the backup even among the files of a folder that was not emptied.
+echo "A node deletes this file when it starts from this backup." >"$log/is-backup"
 
 # Hard links keep the segments that compaction deletes during the copy. They are complete if the manifest has not changed meanwhile.
 attempts=0

@@ -114,7 +114,8 @@ public record ServerFlag(
                     list("join", "HOST:PORT[,HOST:PORT]", WITH_NODES, OWN)
                             .withHelp(
                                     "Join the cluster of these members; nodes.json is not needed"
-                                            + " then."),
+                                            + " then. Without --id: let empty or copied nodes"
+                                            + " trust these members."),
                     text("addr", "HOST:PORT", WITH_NODES, INHERIT)
                             .withHelp(
                                     "With --join: the address at which the other nodes reach this"

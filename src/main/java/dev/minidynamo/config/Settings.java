@@ -31,8 +31,9 @@ import java.util.stream.Stream;
  * @param firstPort the port of the default cluster's dashboard; the nodes get the ports after it
  * @param supervised whether a parent process (an agent, or the process of a whole cluster) started
  *     this node; the node ends when its parent process ends
- * @param localNodes the nodes that the process of a whole cluster has started from its data folder.
- *     A node trusts them like those that {@code join} names
+ * @param localNodes the nodes that the process of a whole cluster has started from its data folder,
+ *     and the members that its {@code join} names. A node trusts them like those that its own
+ *     {@code join} names
  * @param startCache whether a cluster or an agent records a class cache for its nodes
  * @param listen the address at which the server listens; takes precedence over server.port
  * @param join members of a running cluster, which the node joins

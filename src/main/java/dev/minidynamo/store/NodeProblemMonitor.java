@@ -193,7 +193,11 @@ public final class NodeProblemMonitor {
     private void checkRing() {
         add(NodeProblem.ADDRESS, SHORT_MILLIS, addresses.bypassProblem());
         add(NodeProblem.LISTED_ADDRESS, SHORT_MILLIS, addresses.listedAddressProblem());
-        add(NodeProblem.UNREACHED, LONG_MILLIS, addresses.unreachedProblem());
+        // A node that waits for its id refuses the heartbeats of some members, although they
+        // arrive.
+        if (!catchUp.clusterIdentity().isWaiting()) {
+            add(NodeProblem.UNREACHED, LONG_MILLIS, addresses.unreachedProblem());
+        }
         // The refusal of a file can end when an earlier change of the ring has ended.
         add(NodeProblem.NODES_FILE, SHORT_MILLIS, ringChanges.fileRefusal());
         String objection = ringChanges.objection();

@@ -33,6 +33,7 @@ import dev.minidynamo.store.protocol.BatchHeader;
 import dev.minidynamo.store.protocol.BatchHeaderExchange;
 import dev.minidynamo.store.protocol.DeadEntryCost;
 import dev.minidynamo.store.protocol.Horizon;
+import dev.minidynamo.store.protocol.IncarnationReport;
 import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.store.protocol.RecordCountWatermark;
 import dev.minidynamo.store.protocol.Reply;
@@ -305,6 +306,7 @@ public final class TestNode implements AutoCloseable {
                         RecordCountWatermark.NONE,
                         Horizon.NEW,
                         null,
+                        IncarnationReport.NONE,
                         deadEntryCost,
                         full);
             }

@@ -54,10 +54,6 @@ public final class ClusterProgram extends ServerProgram<Startup> {
 
     @Override
     protected Startup prepare(Settings settings, GenericApplicationContext context) {
-        if (!settings.join().isEmpty()) {
-            throw new CommandException(
-                    "--join is for a single node; also give its name, such as --id=n4.");
-        }
         LocalCluster.folders(settings).requireUnused();
         LocalCluster.folders(settings).requireNoSingleNode();
         LocalCluster local =
@@ -71,6 +67,7 @@ public final class ClusterProgram extends ServerProgram<Startup> {
         if (!plan.refusal().isEmpty()) {
             throw new CommandException(plan.refusal());
         }
+        local.requireJoinNamesMembers(facts, plan);
         NodeProcessLauncher nodes = new NodeProcessLauncher(settings, plan.cluster());
         InUseCheck inUse = new InUseCheck(settings, plan.cluster().nodes());
         TlsSettings tls =

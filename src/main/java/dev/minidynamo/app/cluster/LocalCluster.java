@@ -25,6 +25,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -102,6 +103,26 @@ final class LocalCluster implements NodePlanner {
         return StartPlan.decide(facts, HostPort::nextFreeAfter);
     }
 
+    /** Fails unless {@code --join} names only members, because a whole cluster joins no other. */
+    void requireJoinNamesMembers(StartFacts facts, StartPlan plan) {
+        for (HostPort address : settings.seeds()) {
+            if (membersAt(address, facts, plan).findAny().isEmpty()) {
+                throw new CommandException(
+                        "--join names %s, which is no member of this cluster. To add a single node to another cluster, also give its name, such as --id=n4."
+                                .formatted(address));
+            }
+        }
+    }
+
+    /** The saved ring counts too, because the advice of a waiting node has its addresses. */
+    private static Stream<Member> membersAt(HostPort address, StartFacts facts, StartPlan plan) {
+        Membership saved = facts.saved();
+        return Stream.concat(
+                        plan.cluster().nodes().stream(),
+                        saved == null ? Stream.empty() : saved.config().nodes().stream())
+                .filter(member -> HostPort.parse(member.address()).isSameAs(address));
+    }
+
     /** Returns the processes for the first start. Fails if one of their ports is in use. */
     synchronized List<NodeLaunchSpec> planAll(StartFacts facts, StartPlan plan) {
         requestedSize = facts.isDefault() ? plan.file().nodes().size() : null;
@@ -161,11 +182,20 @@ final class LocalCluster implements NodePlanner {
         if (!isListed(node, plan)) {
             return joinFlag(plan.cluster());
         }
+        Stream<Member> named =
+                settings.seeds().stream().flatMap(address -> membersAt(address, facts, plan));
         String localNodes =
-                plan.nodes().stream()
-                        .map(local -> local.id().value())
+                Stream.concat(plan.nodes().stream(), named)
+                        .map(trusted -> trusted.id().value())
+                        .distinct()
                         .collect(Collectors.joining(",", "--local-nodes=", ""));
-        return Stream.concat(fileFlags(facts, plan).stream(), Stream.of(localNodes)).toList();
+        List<String> flags = new ArrayList<>(fileFlags(facts, plan));
+        flags.add(localNodes);
+        if (!settings.join().isEmpty()) {
+            // A node that inherited the setting from the environment would not use its file.
+            flags.add("--dynamo.join=");
+        }
+        return flags;
     }
 
     private List<String> fileFlags(StartFacts facts, StartPlan plan) {

@@ -19,6 +19,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -367,6 +368,23 @@ public final class FileDisk implements Disk, AutoCloseable {
     @Override
     public long usableBytes() throws IOException {
         return Files.getFileStore(root).getUsableSpace();
+    }
+
+    @Override
+    public String realPath() throws IOException {
+        return root.toRealPath().toString();
+    }
+
+    @Override
+    public @Nullable Disk otherFolderAt(String realPath) throws IOException {
+        try {
+            Path other = Path.of(realPath);
+            return other.isAbsolute() && Files.isDirectory(other) && !Files.isSameFile(other, root)
+                    ? new ReadOnlyFileDisk(other)
+                    : null;
+        } catch (InvalidPathException ofAnotherSystem) {
+            return null;
+        }
     }
 
     @Override

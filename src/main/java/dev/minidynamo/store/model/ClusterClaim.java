@@ -2,8 +2,13 @@ package dev.minidynamo.store.model;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a node says about its cluster. A node that knows of no id has no claim. */
-public record ClusterClaim(ClusterId id, Status status) {
+/**
+ * What a node says about its cluster. A node that knows of no id has no claim.
+ *
+ * @param drawnFrom the id that the folders had, while the id of a copied cluster is {@link
+ *     Status#NEW}; otherwise null
+ */
+public record ClusterClaim(ClusterId id, Status status, @Nullable ClusterId drawnFrom) {
 
     /** How a node has its id. The order is part of the format of {@code kv/origin}. */
     public enum Status {
@@ -11,8 +16,12 @@ public record ClusterClaim(ClusterId id, Status status) {
         HELD,
         /** Like {@link #HELD}, but the id was just drawn, and some members may still lack it. */
         NEW,
-        /** The node's folder is a copy. Only the family of the id counts. */
+        /** The node's folder is a copy of a folder with this id. */
         COPIED
+    }
+
+    public ClusterClaim(ClusterId id, Status status) {
+        this(id, status, null);
     }
 
     public boolean isCopied() {
@@ -25,10 +34,14 @@ public record ClusterClaim(ClusterId id, Status status) {
 
     /** Whether both claims are known, and cannot belong to the same cluster. */
     public static boolean differ(@Nullable ClusterClaim one, @Nullable ClusterClaim other) {
-        if (one == null || other == null) {
-            return false;
-        }
-        boolean onlyFamiliesCount = one.isCopied() || other.isCopied();
-        return onlyFamiliesCount ? one.id.family() != other.id.family() : !one.id.equals(other.id);
+        return one != null
+                && other != null
+                && !one.id.equals(other.id)
+                && !one.isDrawnFor(other)
+                && !other.isDrawnFor(one);
+    }
+
+    private boolean isDrawnFor(ClusterClaim copy) {
+        return copy.isCopied() && copy.id.equals(drawnFrom);
     }
 }

@@ -3,7 +3,8 @@ package dev.minidynamo.store.model;
 /**
  * A random number that tells a cluster from other clusters with the same name and members. Its
  * upper half is the <i>family</i>, which all copies of a cluster share. Its lower half is the
- * <i>branch</i>, which a copy of a whole cluster draws anew.
+ * <i>branch</i>, which a copy of a whole cluster draws anew. Nodes compare whole ids. The family
+ * only lets an export read the folders of a moved cluster together with its earlier backups.
  */
 public record ClusterId(long value) {
 

@@ -1,5 +1,7 @@
 package dev.minidynamo.store.ports;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.util.List;
 
@@ -38,6 +40,22 @@ public interface Disk {
     FileTimes times(String path) throws IOException;
 
     long usableBytes() throws IOException;
+
+    /**
+     * Returns the absolute path of the data directory, without symbolic links; empty if the disk is
+     * no part of a file system.
+     */
+    default String realPath() throws IOException {
+        return "";
+    }
+
+    /**
+     * Opens the directory at an earlier {@link #realPath} for reading. Returns null if the path
+     * leads to no directory, or to this data directory.
+     */
+    default @Nullable Disk otherFolderAt(String realPath) throws IOException {
+        return null;
+    }
 
     /** Returns the path under which an operator finds a file or directory. */
     default String locate(String path) {

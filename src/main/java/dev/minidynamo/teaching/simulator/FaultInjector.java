@@ -62,14 +62,16 @@ public final class FaultInjector {
                 Consumer<SimNode> restore = amount % 2 == 0 ? copy::replace : copy::copyOver;
                 restoreAfter(millis, node, () -> restore.accept(node));
             }
-            case MOVED_FOLDER -> {
-                node.endFor(End.KILL, millis);
-                node.disk().paths().forEach(path -> node.disk().file(path).isCopy = true);
+            case MOVED_FOLDER -> move(node, millis);
+            case FORMER_FOLDER -> {
+                FolderCopy former = FolderCopy.snapshot(node);
+                move(node, 200);
+                restoreAfter(millis, node, () -> former.replace(node));
             }
             case FOLDER_OF_A_COPY -> {
                 FolderCopy folder = UnrelatedCluster.folderOfACopy(cluster, a);
                 if (folder != null) {
-                    node.runInFolder(folder);
+                    node.runInFolder(new FolderCopy(folder.files(), amount % 2 == 0));
                     undoAfter(millis, node::returnToOwnFolder);
                 }
             }
@@ -162,9 +164,15 @@ public final class FaultInjector {
         node.disk().lose();
     }
 
+    private static void move(SimNode node, long downMillis) {
+        node.endFor(End.KILL, downMillis);
+        node.disk().paths().forEach(path -> node.disk().file(path).isCopy = true);
+    }
+
     private static SimDisk backUpByTheManual(SimNode node) {
         SimDisk copy = node.copyOfDisk();
         copy.paths().stream().filter(path -> !FolderCopy.isBackedUp(path)).forEach(copy::remove);
+        copy.put(FolderCopy.BACKUP_FILE, new byte[0]);
         return copy;
     }
 

@@ -136,8 +136,16 @@ public enum FaultKind {
     PLAIN_COPY(FaultGroup.DISKS),
     /** The node is down for some time, and its folder moves to another file system. */
     MOVED_FOLDER(FaultGroup.DISKS),
-    /** Like {@link #FOREIGN_FOLDER}, with a cluster that has started from copies of all folders. */
-    FOLDER_OF_A_COPY(FaultGroup.DISKS);
+    /**
+     * Like {@link #FOREIGN_FOLDER}, with a cluster that has started from copies of all folders. If
+     * {@code amount} is odd, the folder of that cluster is copied once more.
+     */
+    FOLDER_OF_A_COPY(FaultGroup.DISKS),
+    /**
+     * The node moves to a copy of its folder. After {@code millis} milliseconds, it starts in the
+     * old folder again.
+     */
+    FORMER_FOLDER(FaultGroup.DISKS);
 
     /** The group in which users can select this fault. */
     public final FaultGroup group;

@@ -15,6 +15,9 @@ public record FolderCopy(Map<String, byte[]> files, boolean isSnapshot) {
     private static final List<String> BACKED_UP =
             List.of("clock", "cluster-id", "ring", "earlier", "kv/manifest", "kv/complete");
 
+    /** The file that {@code copy-folder.sh} adds to a backup. */
+    static final String BACKUP_FILE = "kv/is-backup";
+
     /** Takes a snapshot of the disk, which a node cannot tell from its folder after a crash. */
     public static FolderCopy snapshot(SimNode node) {
         return new FolderCopy(filesOf(node), true);
@@ -31,10 +34,11 @@ public record FolderCopy(Map<String, byte[]> files, boolean isSnapshot) {
         return files;
     }
 
-    /** Copies the files that the section "Backup" of the manual names. */
+    /** Makes a backup as {@code copy-folder.sh} does. */
     public static FolderCopy byTheManual(SimNode node) {
         FolderCopy copy = plain(node);
         node.disk().paths().stream().filter(path -> !isBackedUp(path)).forEach(copy.files::remove);
+        copy.files.put(BACKUP_FILE, new byte[0]);
         return copy;
     }
 

@@ -147,9 +147,11 @@ class JoinTest extends CommandLineFixture {
     }
 
     @Test
-    void theFlagIsForOneNodeAndTakesAddresses() throws IOException {
-        assertThat(run("--join=127.0.0.1:9001", cluster("127.0.0.1:9001"))).isEqualTo(2);
-        assertOneSentence("--join is for a single node; also give its name, such as --id=n4.");
+    void theFlagTakesAddressesAndAWholeClusterJoinsNoOther() throws IOException {
+        assertThat(run("--join=127.0.0.1:9002", cluster("127.0.0.1:9001"))).isEqualTo(2);
+        assertOneSentence(
+                "--join names 127.0.0.1:9002, which is no member of this cluster. To add a single"
+                    + " node to another cluster, also give its name, such as --id=n4.");
         err.getBuffer().setLength(0);
         assertThat(join("n4", "there")).isEqualTo(2);
         assertThat(err.toString())

@@ -2,6 +2,7 @@ package dev.minidynamo.simulation.support;
 
 import dev.minidynamo.store.NodeProblem;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.tombstones.horizon.PurgeHorizon;
 import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.FolderCopy;
@@ -13,6 +14,7 @@ import dev.minidynamo.teaching.simulator.SimNode;
 
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * An operator who follows the advice of a node that refuses the folder of another one. The operator
@@ -47,6 +49,7 @@ final class FolderOperator {
     private void look() {
         start();
         vouchForTheLastHolders();
+        putBackNeededMembers();
         for (SimNode node : cluster.nodes) {
             if (hasFoundedAnotherCluster(node)) {
                 moveAwayAndWipe(node);
@@ -73,7 +76,8 @@ final class FolderOperator {
 
     /**
      * Restarts the nodes that ask for {@code --join}, but only if all members run, and fewer than
-     * half of them still have their id. In all other cases, the nodes have to manage by themselves.
+     * half of them still have their id or, if none has it, are copies. In all other cases, the
+     * nodes have to manage by themselves.
      */
     private void vouchForTheLastHolders() {
         List<SimNode> members = cluster.members();
@@ -81,21 +85,61 @@ final class FolderOperator {
             return;
         }
         List<NodeId> holders =
-                members.stream()
-                        .filter(member -> member.node().catchUp().clusterIdentity().id() != null)
-                        .map(member -> member.id)
-                        .toList();
+                ids(members, member -> member.node().catchUp().clusterIdentity().id() != null);
+        if (holders.isEmpty()) {
+            holders =
+                    ids(
+                            members,
+                            member -> member.node().store().files().clusterId().isUncheckedCopy());
+        }
         for (SimNode node : members) {
-            if (2 * holders.size() < members.size() && asksForJoin(node)) {
+            if (2 * holders.size() < members.size()
+                    && !holders.contains(node.id)
+                    && advises(node, "--join=")) {
                 node.join(holders);
                 node.endFor(SimNode.End.KILL, 200);
             }
         }
     }
 
-    private static boolean asksForJoin(SimNode node) {
-        return node.node().problemMonitor().problems().stream()
-                .anyMatch(problem -> problem.text().contains("--join="));
+    private static List<NodeId> ids(List<SimNode> nodes, Predicate<SimNode> filter) {
+        return nodes.stream().filter(filter).map(node -> node.id).toList();
+    }
+
+    private static boolean advises(SimNode node, String words) {
+        return node.node() != null
+                && node.node().problemMonitor().problems().stream()
+                        .anyMatch(problem -> problem.text().contains(words));
+    }
+
+    /**
+     * A member that has never caught up cannot tell its first start from a lost disk. So it refuses
+     * a file that replaces a member whose data it lacks. The operator lists that member again, and
+     * repeats the replacement once all members have caught up.
+     */
+    private void putBackNeededMembers() {
+        List<SimNode> members = cluster.members();
+        if (members.stream().anyMatch(member -> advises(member, "back into nodes.json"))) {
+            long wished = bitsOf(cluster.nodes.stream().filter(SimNode::isNamed).toList());
+            runner.perform(new PlanStep.NewRing(0, wished | bitsOf(members), 0));
+            onceCaughtUp(members, () -> runner.perform(new PlanStep.NewRing(0, wished, 0)));
+        }
+    }
+
+    private void onceCaughtUp(List<SimNode> members, Runnable then) {
+        if (members.stream()
+                .allMatch(member ->
+                        member.node() != null
+                                && member.node().catchUp().readEligibility()
+                                        == ReadEligibility.YES)) {
+            then.run();
+        } else {
+            cluster.after(100, () -> onceCaughtUp(members, then));
+        }
+    }
+
+    private static long bitsOf(List<SimNode> nodes) {
+        return nodes.stream().mapToLong(node -> 1L << node.index).sum();
     }
 
     private void moveAwayAndWipe(SimNode node) {

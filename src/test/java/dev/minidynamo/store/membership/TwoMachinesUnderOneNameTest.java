@@ -204,7 +204,12 @@ class TwoMachinesUnderOneNameTest {
                                 usual.timestamp(),
                                 n3.node().failureDetector().clusterMillis(),
                                 RecordCountWatermark.NONE)
-                        .with(usual.horizon(), usual.claim(), usual.deadEntryCost(), false);
+                        .with(
+                                usual.horizon(),
+                                usual.claim(),
+                                usual.incarnations(),
+                                usual.deadEntryCost(),
+                                false);
         RequestBatch.Item item =
                 new RequestBatch.Item(1_000, Priority.CLIENT, new Request.TreeHashes(0, List.of()));
         assertThat(n1.node().failureDetector().mayAnswer(usual.sender())).isTrue();

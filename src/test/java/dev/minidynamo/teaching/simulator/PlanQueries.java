@@ -20,13 +20,14 @@ public final class PlanQueries {
                     FaultKind.OLD_BACKUP,
                     FaultKind.MANUAL_BACKUP,
                     FaultKind.PLAIN_COPY,
+                    FaultKind.FORMER_FOLDER,
                     FaultKind.BACKUP_COPIED_OVER,
                     FaultKind.FORKED_FOLDER,
                     FaultKind.FOLDER_DELETED);
 
-    /** The faults after which a folder has old data and a {@code node.json}. */
+    /** The faults after which a folder has old data, and nothing shows that. */
     private static final Set<FaultKind> SNAPSHOTS =
-            Set.of(FaultKind.OLD_BACKUP, FaultKind.BACKUP_COPIED_OVER, FaultKind.FORKED_FOLDER);
+            Set.of(FaultKind.OLD_BACKUP, FaultKind.FORKED_FOLDER);
 
     private PlanQueries() {}
 

@@ -209,6 +209,13 @@ final class CatchUpLoop {
         }
     }
 
+    /** Stops answering at once; see {@link FormerFolderCheck}. */
+    void folderWasReplaced() {
+        node.folderWasReplaced();
+        markAllLost();
+        cancelFetching();
+    }
+
     /** Looks for damaged records, and for the answers of peers that show an old folder. */
     private void findLosses() {
         node.recordIfBlank();

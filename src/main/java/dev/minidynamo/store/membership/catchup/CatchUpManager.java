@@ -55,6 +55,7 @@ public class CatchUpManager {
     private final FoundingCheck founding;
     private final OutdatedCellDropper dropper;
     private final FolderHistoryCheck history;
+    private final FormerFolderCheck formerFolders;
     private final UnfinishedRingChanges earlierRings;
     private final PartitionStateTracker partitions;
     private final CatchUpLoop loop;
@@ -123,6 +124,7 @@ public class CatchUpManager {
                         new PartitionTransfer(syncs, partitions, earlierRings, scheduler, clock),
                         new PeerRingChangePoller(
                                 nodeContext, tree, partitions, earlierRings, requests));
+        formerFolders = new FormerFolderCheck(nodeContext, store.files(), identity, node, loop);
         copyOnRead = new OnDemandPartitionCopier(syncs, partitions, earlierRings);
         handoff =
                 new OwnershipHandoff(
@@ -153,6 +155,10 @@ public class CatchUpManager {
 
     public ClusterIdentity clusterIdentity() {
         return identity;
+    }
+
+    public FormerFolderCheck formerFolders() {
+        return formerFolders;
     }
 
     public ClusterStart clusterStart() {
@@ -331,6 +337,7 @@ public class CatchUpManager {
                 && store.files().completePartitions().isSaved()
                 && !identity.isProvisional()
                 && !identity.isNew()
+                && store.files().incarnations().isSaved()
                 && store.files().clusterId().isSaved();
     }
 

@@ -36,6 +36,8 @@ enum NodeState {
          * and this folder has no such record, so it is older and may hold deleted values.
          */
         MISSED_A_REMOVAL,
+        /** A peer has seen this node answer reads with a later folder than this one. */
+        FOLDER_WAS_REPLACED,
         /**
          * The node has compared all partitions for which it has space, and has recorded that on
          * disk.
@@ -76,12 +78,15 @@ enum NodeState {
             case UNCHECKED, CUT_OFF ->
                     switch (event) {
                         case FOLDER_IS_CURRENT -> CAUGHT_UP;
-                        case FOLDER_IS_OLD, MISSED_A_REMOVAL -> AWAY;
+                        case FOLDER_IS_OLD, MISSED_A_REMOVAL, FOLDER_WAS_REPLACED -> AWAY;
                         case PEERS_ARE_SILENT -> CUT_OFF;
                         case COMPARED_ALL -> this;
                     };
             case BLANK, DAMAGED, AWAY -> event == Event.COMPARED_ALL ? CAUGHT_UP : this;
-            case CAUGHT_UP -> event == Event.MISSED_A_REMOVAL ? AWAY : this;
+            case CAUGHT_UP ->
+                    event == Event.MISSED_A_REMOVAL || event == Event.FOLDER_WAS_REPLACED
+                            ? AWAY
+                            : this;
         };
     }
 

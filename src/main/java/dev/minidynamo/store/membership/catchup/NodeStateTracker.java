@@ -6,6 +6,7 @@ import dev.minidynamo.store.membership.heartbeat.FailureDetector;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.storage.WalStore;
 import dev.minidynamo.store.storage.state.ClockFile;
+import dev.minidynamo.store.storage.state.FolderIdentity;
 
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +63,11 @@ final class NodeStateTracker {
         return store.files().clusterId().isUncheckedCopy();
     }
 
+    /** Whether all members have started from copies, and this node has not caught up since. */
+    boolean isCopyOfWholeCluster() {
+        return store.files().clusterId().kind() == FolderIdentity.Kind.COPY_OF_WHOLE_CLUSTER;
+    }
+
     boolean isCaughtUp() {
         return state == NodeState.CAUGHT_UP;
     }
@@ -108,6 +114,13 @@ final class NodeStateTracker {
     /** Stops answering, because this node's folder is from before a removal of tombstones. */
     void missedARemoval() {
         apply(Event.MISSED_A_REMOVAL);
+        clockFile.setSynchronised(false, () -> {});
+    }
+
+    /** Stops answering, and records on disk that this node has to catch up like a copy. */
+    void folderWasReplaced() {
+        apply(Event.FOLDER_WAS_REPLACED);
+        store.files().clusterId().markReplaced();
         clockFile.setSynchronised(false, () -> {});
     }
 

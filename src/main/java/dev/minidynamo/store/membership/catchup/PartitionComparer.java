@@ -122,6 +122,12 @@ final class PartitionComparer {
         byOwners(compared, sets).forEach(this::evaluate);
         boolean copiedAny = partitions.recordCopied(comparison.rounds(), partitions.toCopy());
 
+        if (node.isCopyOfWholeCluster() && comparison.lackedOnlyRoom()) {
+            // The folders are as complete as before the move. If full nodes waited for each other's
+            // last keys, none of them would ever answer for these partitions.
+            partitions.comparedWithFew(PartitionSets.and(compared, partitions.completeInFolder()));
+        }
+
         BitSet left = partitions.toCompare();
         boolean triedAll = PartitionSets.without(left, compared).isEmpty();
         if (!node.isCaughtUp() && (left.isEmpty() || (triedAll && comparison.lackedOnlyRoom()))) {

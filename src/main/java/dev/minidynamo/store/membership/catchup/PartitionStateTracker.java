@@ -84,6 +84,13 @@ final class PartitionStateTracker {
         return stateOf(partition).phase() == Phase.TO_COPY;
     }
 
+    /**
+     * Returns the partitions that the folder lists as complete, even if they are compared again.
+     */
+    BitSet completeInFolder() {
+        return PartitionSets.and(completeFile.known(), tree.owned());
+    }
+
     BitSet newPartitions() {
         return states.where(PartitionState::isNew);
     }
@@ -236,7 +243,7 @@ final class PartitionStateTracker {
             return;
         }
         BitSet leaves = store.damage().leaves();
-        BitSet complete = PartitionSets.and(completeFile.known(), tree.owned());
+        BitSet complete = completeInFolder();
         complete.andNot(partitionsOf(leaves));
         complete.andNot(toCopy());
         unsaved.writeStarted();

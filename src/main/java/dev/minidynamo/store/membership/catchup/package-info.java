@@ -39,6 +39,8 @@
  * UNCHECKED, CUT_OFF   --- FOLDER_IS_OLD, MISSED_A_REMOVAL --> AWAY
  * AWAY, BLANK, DAMAGED --- COMPARED_ALL ---------------------> CAUGHT_UP
  * CAUGHT_UP            --- MISSED_A_REMOVAL -----------------> AWAY
+ * UNCHECKED, CUT_OFF,
+ * CAUGHT_UP            --- FOLDER_WAS_REPLACED --------------> AWAY
  * }</pre>
  *
  * <p>{@code AWAY} means that the folder is outdated, whether the node was down for long or was
@@ -107,6 +109,9 @@
  * because they may have been deleted. Then it goes on as after a lost disk, but fetches only what
  * differs.
  *
+ * <p><b>The old folder after a move.</b> The node is {@code UNCHECKED}, and becomes {@code AWAY} as
+ * soon as it meets a peer that has seen it in the new folder. It then catches up like a copy.
+ *
  * <p><b>A snapshot of the whole disk.</b> The node is {@code UNCHECKED}, and becomes {@code AWAY}
  * if a peer has seen it with more data. An {@code UNCHECKED} node that reaches no peer is {@code
  * CUT_OFF} after three seconds.
@@ -139,7 +144,8 @@
  *   <li>{@code NodeStateTracker} and {@code PartitionStateTracker} hold the current states, and
  *       write the files that a restart needs.
  *   <li>{@code CatchUpLoop} collects events, and starts the work that the states call for.
- *   <li>{@code FolderAgeCheck} and {@code FolderHistoryCheck} find out whether the folder is old.
+ *   <li>{@code FolderAgeCheck}, {@code FormerFolderCheck} and {@code FolderHistoryCheck} find out
+ *       whether the folder is old.
  *   <li>{@code OutdatedCellDropper} drops, {@code PartitionComparer} compares, {@code
  *       PartitionTransfer} and {@code OnDemandPartitionCopier} copy, and {@code OwnershipHandoff}
  *       hands over.

@@ -62,10 +62,38 @@ public final class ClusterIdentity {
             " Stop each node that runs in the wrong folder, and start it in the right one. Do not"
                     + " delete a folder; see docs/emergencies.md.";
 
+    private static final String OTHER_BRANCH_ADVICE =
+            "a copy fits only the cluster that it was made from, and a cluster becomes another one"
+                    + " when all its folders are moved, copied or restored. Start each node with"
+                    + " its own folder, or move this folder away and start the node with an empty"
+                    + " one. The command export --data-dir reads the keys of this folder";
+
     private static final Obstacle MIXED_FOLDERS =
             new Obstacle(
                     "the data folders of the members belong to different clusters",
                     "start each node with its own folder");
+
+    /** How far a node is on its way to an id. */
+    private enum Phase {
+        /** The node has no id, and nothing shows that a cluster exists. It takes writes. */
+        FOUNDING,
+        /** The node has no id, and has met members that have data. */
+        WAITING,
+        /** The folder is a copy, or was empty and follows copies. */
+        COPY,
+        /** The node uses the id of its peers, but has not saved it. */
+        FOLLOWING,
+        /** The node writes the first id of a new cluster to its disk. */
+        DRAWING_FIRST_ID,
+        /** The node writes the new id of a copied cluster to its disk. */
+        DRAWING_BRANCH,
+        /** The folder has its id for good. */
+        MEMBER;
+
+        static Phase of(ClusterClaim saved) {
+            return saved.isCopied() ? COPY : MEMBER;
+        }
+    }
 
     /** What the last message of a peer has said. */
     private record Report(@Nullable ClusterClaim claim, long ringFingerprint, long millis) {}
@@ -86,6 +114,8 @@ public final class ClusterIdentity {
 
     /** The members that have caught up with a new id, and so have saved it. */
     private final Set<NodeId> informed = new TreeSet<>();
+
+    private Phase phase;
 
     /** What this node tells its peers. It differs from the file while an id is not saved yet. */
     private @Nullable ClusterClaim claim;
@@ -112,13 +142,14 @@ public final class ClusterIdentity {
         this.hasData = !files.clock().blank();
         this.startedMillis = clock.monotonicMillis();
         this.claim = file.claim();
+        this.phase = claim == null ? Phase.FOUNDING : Phase.of(claim);
     }
 
     public @Nullable ClusterClaim claim() {
         return claim;
     }
 
-    /** Returns the id of this node's cluster, or null if the node has none or only a family. */
+    /** Returns the id of this node's cluster, or null if the node has none, or is a copy. */
     public @Nullable ClusterId id() {
         return claim == null || claim.isCopied() ? null : claim.id();
     }
@@ -130,7 +161,7 @@ public final class ClusterIdentity {
 
     /** Whether this node follows its peers' id without having saved it. */
     public boolean isProvisional() {
-        return claim != null && file.claim() == null;
+        return phase == Phase.FOLLOWING;
     }
 
     /**
@@ -138,9 +169,10 @@ public final class ClusterIdentity {
      * no clients, and exchanges only heartbeats and rings.
      */
     public boolean isWaiting() {
-        return claim == null
-                ? decision != Step.AWAIT_NEW_CLUSTER && decision != Step.DRAW
-                : claim.isCopied();
+        return switch (phase) {
+            case WAITING, COPY, DRAWING_BRANCH -> true;
+            case FOUNDING, FOLLOWING, DRAWING_FIRST_ID, MEMBER -> false;
+        };
     }
 
     /** Whether this node's folder is a copy, and has met a cluster that has gone on without it. */
@@ -151,6 +183,7 @@ public final class ClusterIdentity {
     /** Makes an adopted id final. */
     public void save() {
         if (claim != null && isProvisional()) {
+            phase = Phase.MEMBER;
             file.save(claim, () -> {});
         }
     }
@@ -197,8 +230,10 @@ public final class ClusterIdentity {
 
     /** Whether the rule decides about the id, because the folder has no whole id. */
     private boolean isSeeking() {
-        ClusterClaim saved = file.claim();
-        return saved == null || saved.isCopied();
+        return switch (phase) {
+            case FOUNDING, WAITING, COPY, FOLLOWING -> true;
+            case DRAWING_FIRST_ID, DRAWING_BRANCH, MEMBER -> false;
+        };
     }
 
     private void recordIfInformed(BatchHeader peer) {
@@ -224,6 +259,10 @@ public final class ClusterIdentity {
         }
         if (isSeeking()) {
             decision = rule().decide();
+            if (phase == Phase.FOUNDING || phase == Phase.WAITING) {
+                boolean isNewCluster = decision == Step.AWAIT_NEW_CLUSTER || decision == Step.DRAW;
+                phase = isNewCluster ? Phase.FOUNDING : Phase.WAITING;
+            }
             if (ring.peersOf(self).stream().noneMatch(this::isFirstReplyDue)) {
                 carryOutDecision();
             }
@@ -275,6 +314,7 @@ public final class ClusterIdentity {
             }
         } else if (decision == Step.AWAIT_AGREEMENT && isProvisional()) {
             claim = null;
+            phase = Phase.WAITING;
         } else if (decision == Step.DRAW && id() == null) {
             draw();
         }
@@ -283,8 +323,11 @@ public final class ClusterIdentity {
     private void take(ClusterClaim taken) {
         claim = taken;
         informed.clear();
-        if (taken.isCopied() || file.claim() != null || isBound.getAsBoolean()) {
+        if (taken.isCopied() || phase == Phase.COPY || isBound.getAsBoolean()) {
+            phase = Phase.of(taken);
             file.save(taken, () -> {});
+        } else {
+            phase = Phase.FOLLOWING;
         }
         adoptionListener.run();
     }
@@ -293,16 +336,19 @@ public final class ClusterIdentity {
     private void draw() {
         // A backup may be from a time when the ring was smaller. The members that have joined
         // since then get the time to send their heartbeats.
-        if (claim != null && clock.monotonicMillis() - startedMillis < REPORT_MILLIS) {
+        if (phase == Phase.COPY && clock.monotonicMillis() - startedMillis < REPORT_MILLIS) {
             return;
         }
         long bits = random.nextLong();
-        ClusterId id = claim == null ? new ClusterId(bits) : claim.id().withBranch((int) bits);
-        ClusterClaim drawn = new ClusterClaim(id, Status.NEW);
+        ClusterId copyOf = claim == null ? null : claim.id();
+        ClusterId id = copyOf == null ? new ClusterId(bits) : copyOf.withBranch((int) bits);
+        ClusterClaim drawn = new ClusterClaim(id, Status.NEW, copyOf);
+        phase = copyOf == null ? Phase.DRAWING_FIRST_ID : Phase.DRAWING_BRANCH;
         file.save(
                 drawn,
                 () -> {
                     claim = drawn;
+                    phase = Phase.MEMBER;
                     adoptionListener.run();
                 });
     }
@@ -408,6 +454,14 @@ public final class ClusterIdentity {
 
     /** Returns why this node serves no clients, or null if its id is no reason. */
     public @Nullable Obstacle obstacle() {
+        if (isCopyOfAnotherBranch() && (outnumbered || decision == Step.AWAIT_AGREEMENT)) {
+            return new Obstacle(
+                    "the data folder of "
+                            + self
+                            + " is a copy, and the data folders of the members belong to different"
+                            + " clusters",
+                    OTHER_BRANCH_ADVICE);
+        }
         if (outnumbered) {
             return MIXED_FOLDERS;
         }
@@ -419,9 +473,51 @@ public final class ClusterIdentity {
         }
         IdentityRule rule = rule();
         List<NodeId> holders = rule.holdersInRing();
-        return holders.isEmpty()
-                ? amongCopies(rule.silentMembers())
-                : besideFewHolders(holders, rule.silentMembers());
+        if (!holders.isEmpty()) {
+            return besideFewHolders(holders, rule.silentMembers());
+        }
+        if (decision == Step.AWAIT_MORE_COPIES) {
+            return besideFewCopies(rule.copiesInRing(), self.value());
+        }
+        List<NodeId> empty = rule.emptyMembers();
+        return phase == Phase.COPY && rule.silentMembers().isEmpty() && !empty.isEmpty()
+                ? besideFewCopies(
+                        ring.nodes().stream().filter(node -> !empty.contains(node)).toList(),
+                        NodeId.list(empty))
+                : amongCopies(rule.silentMembers());
+    }
+
+    /** Whether this folder is a copy, and a peer comes from the same cluster but has another id. */
+    private boolean isCopyOfAnotherBranch() {
+        ClusterClaim own = claim;
+        return own != null
+                && own.isCopied()
+                && reports.values().stream()
+                        .anyMatch(report ->
+                                report.claim != null
+                                        && ClusterClaim.differ(own, report.claim)
+                                        && report.claim.id().family() == own.id().family());
+    }
+
+    private Obstacle besideFewCopies(List<NodeId> copies, String empty) {
+        String names = NodeId.list(copies);
+        return new Obstacle(
+                names
+                        + hasOrHave(copies)
+                        + " a copy of the data of an existing cluster, but fewer than half of its"
+                        + " members have answered with their data",
+                "start "
+                        + empty
+                        + " from copies too or, if that data is lost, restart "
+                        + empty
+                        + withJoin(copies)
+                        + ". If you meant a new cluster, start "
+                        + names
+                        + " with an empty folder");
+    }
+
+    private String withJoin(List<NodeId> trusted) {
+        return " with --join=" + ring.members().config().member(trusted.getFirst()).address();
     }
 
     private Obstacle amongCopies(List<NodeId> silent) {
@@ -461,8 +557,7 @@ public final class ClusterIdentity {
                 start
                         + " or, if that data is lost or was moved, restart "
                         + self
-                        + " with --join="
-                        + ring.members().config().member(holders.getFirst()).address();
+                        + withJoin(holders);
         if (claim != null) {
             return new Obstacle(
                     why + " is a copy",
@@ -504,7 +599,9 @@ public final class ClusterIdentity {
                 + " belongs to another cluster than that of "
                 + NodeId.list(foreign)
                 + ", so these nodes exchange nothing. Their logs name the folders."
-                + ADVICE;
+                + (isCopyOfAnotherBranch()
+                        ? " This folder is a copy; " + OTHER_BRANCH_ADVICE + "."
+                        : ADVICE);
     }
 
     private String dispute() {

@@ -24,8 +24,11 @@ import java.util.List;
  * from another cluster, whose keys the clients of a new cluster would overwrite. Only the operator
  * knows, so n1 and n2 wait.
  *
+ * <p>A copy takes only the id that it had, or an id that has just been drawn from that one.
+ *
  * <p>If no member is a holder, and all have answered, the member with the lowest name draws an id.
- * Among copies, it draws only a branch, so that their other backups can still be restored.
+ * Copies must all have had the same id. Empty nodes first become copies of that id, if at least
+ * half of the members are such copies, or if the operator has named one.
  *
  * @param members the members of this node's ring
  * @param copyOf the id that the folder had if it is a copy; otherwise null
@@ -53,7 +56,7 @@ record IdentityRule(
     /** What the node does next. */
     sealed interface Decision {}
 
-    /** The node takes an id or, if the claim is that of a copy, only its family. */
+    /** The node takes an id or, if the claim is that of a copy, becomes such a copy. */
     record Take(ClusterClaim claim) implements Decision {}
 
     /** The decisions that need no id. */
@@ -66,6 +69,8 @@ record IdentityRule(
         AWAIT_NEW_CLUSTER,
         /** There are only copies and empty nodes, and a member or the founder has yet to act. */
         AWAIT_COPIES,
+        /** All members have answered, and some are copies, but too few for this empty node. */
+        AWAIT_MORE_COPIES,
         /** Some members are holders, but too few. */
         AWAIT_HOLDERS,
         /** The folders of the members belong to different clusters. */
@@ -75,8 +80,7 @@ record IdentityRule(
     Decision decide() {
         List<ClusterId> trusted = heldIds(peers).stream().filter(this::isTrusted).toList();
         if (trusted.size() == 1) {
-            ClusterId id = trusted.getFirst();
-            return new Take(new ClusterClaim(id, isNew(id) ? Status.NEW : Status.HELD));
+            return new Take(claimOf(trusted.getFirst()));
         }
         List<ClusterClaim> claims = claimsInRing();
         if (trusted.size() > 1 || anyDiffer(claims)) {
@@ -87,7 +91,9 @@ record IdentityRule(
         }
         boolean allHaveAnswered = silentMembers().isEmpty();
         if (allHaveAnswered && copyOf == null && !claims.isEmpty()) {
-            return new Take(claims.getFirst());
+            return areCopiesTrusted(claims.getFirst())
+                    ? new Take(claims.getFirst())
+                    : Step.AWAIT_MORE_COPIES;
         }
         if (allHaveAnswered
                 && self.equals(founder(members))
@@ -112,8 +118,27 @@ record IdentityRule(
         return inRing().stream().filter(peer -> peer.heldId() != null).map(Peer::node).toList();
     }
 
+    /** Returns the members that have answered, and have no id. */
+    List<NodeId> emptyMembers() {
+        return inRing().stream().filter(peer -> peer.claim == null).map(Peer::node).toList();
+    }
+
+    List<NodeId> copiesInRing() {
+        return inRing().stream()
+                .filter(peer -> peer.claim != null && peer.claim.isCopied())
+                .map(Peer::node)
+                .toList();
+    }
+
+    private boolean areCopiesTrusted(ClusterClaim copied) {
+        List<Peer> copies = peers.stream().filter(peer -> copied.equals(peer.claim)).toList();
+        return copies.stream().anyMatch(peer -> named.contains(peer.node))
+                || areHalfOfTheirRing(copies);
+    }
+
     private boolean isTrusted(ClusterId id) {
-        if (copyOf != null && copyOf.family() != id.family()) {
+        if (copyOf != null
+                && ClusterClaim.differ(new ClusterClaim(copyOf, Status.COPIED), claimOf(id))) {
             return false;
         }
         List<Peer> ofOperator = peers.stream().filter(peer -> named.contains(peer.node)).toList();
@@ -125,24 +150,29 @@ record IdentityRule(
                 inRing().stream()
                         .filter(peer -> peer.heldId() != null && !id.equals(peer.heldId()))
                         .count();
-        return holdersOf(id).size() > rivals && (isNew(id) || isHeldByHalf(id));
+        return holdersOf(id).size() > rivals
+                && (claimOf(id).status() == Status.NEW || areHalfOfTheirRing(holdersOf(id)));
     }
 
-    private boolean isHeldByHalf(ClusterId id) {
-        List<NodeId> holders = holdersOf(id).stream().map(Peer::node).toList();
-        return holdersOf(id).stream()
+    private static boolean areHalfOfTheirRing(List<Peer> some) {
+        List<NodeId> names = some.stream().map(Peer::node).toList();
+        return some.stream()
                 .map(Peer::ring)
                 .filter(ring -> !ring.isEmpty())
-                .anyMatch(
-                        ring -> 2 * ring.stream().filter(holders::contains).count() >= ring.size());
+                .anyMatch(ring -> 2 * ring.stream().filter(names::contains).count() >= ring.size());
     }
 
-    private boolean isNew(ClusterId id) {
-        ClusterClaim drawn = new ClusterClaim(id, Status.NEW);
-        return peers.stream().anyMatch(peer -> drawn.equals(peer.claim));
+    /** Returns the claim with which a node takes an id. It is new if any holder says so. */
+    private ClusterClaim claimOf(ClusterId id) {
+        for (Peer holder : holdersOf(id)) {
+            if (holder.claim != null && holder.claim.status() == Status.NEW) {
+                return holder.claim;
+            }
+        }
+        return new ClusterClaim(id, Status.HELD);
     }
 
-    /** An empty peer takes the family first, because only then does it get the ring of copies. */
+    /** An empty peer becomes a copy first, because only then does it get the ring of copies. */
     private boolean awaitsThisFounder(Peer peer) {
         return peer.sharesRing && (peer.claim == null) == (copyOf == null);
     }

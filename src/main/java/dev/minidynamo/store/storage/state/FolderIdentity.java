@@ -9,18 +9,31 @@ import org.jspecify.annotations.Nullable;
  * To which cluster a data folder belongs, and whether it is a copy.
  *
  * @param claim null if the folder has no id
- * @param isUncheckedCopy whether the folder is a copy or a backup that has not caught up since.
- *     This stays true for a while after the copy has got a branch.
  */
-public record FolderIdentity(@Nullable ClusterClaim claim, boolean isUncheckedCopy) {
+public record FolderIdentity(@Nullable ClusterClaim claim, Kind kind) {
+
+    /** Whether a folder may be outdated. The order is part of the format of {@code kv/origin}. */
+    public enum Kind {
+        /** The node has created the folder, or has caught up in it. */
+        ORIGINAL,
+        /** The folder is a copy, a backup or a former folder, and has not caught up since. */
+        COPY,
+        /**
+         * Like {@link #COPY}, but all members have started from copies, and have drawn a new id.
+         */
+        COPY_OF_WHOLE_CLUSTER
+    }
 
     /** What the {@link OriginFile} shows about a folder. */
     public enum Origin {
-        /** The folder has no such file, as one of release 2.0.0. */
+        /** The folder has no such file, as one of an early release. */
         UNRECORDED,
         /** The marker is the file that the node has created. */
         SAME_FILES,
-        /** The marker is missing or has other times, or the record is damaged. */
+        /**
+         * The marker is missing or has other times, the record is damaged, or the original is still
+         * in its place.
+         */
         OTHER_FILES
     }
 
@@ -30,7 +43,8 @@ public record FolderIdentity(@Nullable ClusterClaim claim, boolean isUncheckedCo
      *
      * @param recorded what the {@link OriginFile} holds; null if it is missing or damaged
      * @param idInFile what the file {@code cluster-id} holds; null if it is missing or damaged
-     * @param isBackup whether the folder has files of a node, but no {@code node.json}
+     * @param isBackup whether the folder says that it is a backup, or has files of a node but no
+     *     {@code node.json}
      */
     public static FolderIdentity atStart(
             Origin origin,
@@ -42,7 +56,7 @@ public record FolderIdentity(@Nullable ClusterClaim claim, boolean isUncheckedCo
                         idInFile == null
                                 ? null
                                 : new ClusterClaim(idInFile, ClusterClaim.Status.HELD),
-                        false);
+                        Kind.ORIGINAL);
         if (recorded == null) {
             return isBackup || origin != Origin.UNRECORDED ? ofFile.asCopy() : ofFile;
         }
@@ -54,7 +68,11 @@ public record FolderIdentity(@Nullable ClusterClaim claim, boolean isUncheckedCo
 
     public FolderIdentity asCopy() {
         return new FolderIdentity(
-                claim == null ? null : claim.with(ClusterClaim.Status.COPIED), true);
+                claim == null ? null : claim.with(ClusterClaim.Status.COPIED), Kind.COPY);
+    }
+
+    public boolean isUncheckedCopy() {
+        return kind != Kind.ORIGINAL;
     }
 
     /** Returns the content of the file {@code cluster-id}, or null. */

@@ -16,7 +16,8 @@ import java.nio.charset.StandardCharsets;
  * that people can read it. It has a checksum, so that a flipped bit does not change the name of the
  * node unnoticed.
  *
- * @param incarnation a random number, drawn when the directory was created
+ * @param incarnation a random number, drawn when the directory was created, or when a copy has
+ *     caught up
  */
 public record NodeIdentityFile(String cluster, String id, int incarnation) {
 

@@ -5,4 +5,5 @@ public record StateFiles(
         ClockFile clock,
         CompletePartitionsFile completePartitions,
         HorizonFile horizon,
-        ClusterIdFile clusterId) {}
+        ClusterIdFile clusterId,
+        IncarnationsFile incarnations) {}

@@ -5,6 +5,7 @@ import static dev.minidynamo.teaching.simulator.FaultKind.BACKUP_COPIED_OVER;
 import static dev.minidynamo.teaching.simulator.FaultKind.FOLDER_DELETED;
 import static dev.minidynamo.teaching.simulator.FaultKind.FOREIGN_FOLDER;
 import static dev.minidynamo.teaching.simulator.FaultKind.FORKED_FOLDER;
+import static dev.minidynamo.teaching.simulator.FaultKind.FORMER_FOLDER;
 import static dev.minidynamo.teaching.simulator.FaultKind.LATE_START;
 import static dev.minidynamo.teaching.simulator.FaultKind.LOST_TURNS;
 import static dev.minidynamo.teaching.simulator.FaultKind.MANUAL_BACKUP;
@@ -65,7 +66,8 @@ public final class PlanGenerator {
                     FOREIGN_FOLDER,
                     PLAIN_COPY,
                     MOVED_FOLDER,
-                    FOLDER_OF_A_COPY);
+                    FOLDER_OF_A_COPY,
+                    FORMER_FOLDER);
 
     private static final Set<FaultKind> ENDS_PROCESS = EnumSet.of(KILL, POWER_LOSS);
 

@@ -88,8 +88,144 @@ class ACopyIsNotItsOriginalTest {
         assertThat(story.get(N1, SEAT, r(2, STRICT))).hasValues("Ann");
     }
 
+    /** Leaves the booking only on n2 and n3, and stops all nodes. */
+    private static void bookWithoutN1AndStopAll(Story story) {
+        story.kill(N1);
+        story.put(N2, SEAT, "Ann", w(2, STRICT));
+        story.kill(N2);
+        story.kill(N3);
+    }
+
+    private static void assertN2WaitsForN3(Story story) {
+        story.startAndWait(N1);
+        story.startAndWait(N2);
+        assertThat(story.happens(() -> story.hasCaughtUp(N2), seconds(30))).isFalse();
+        assertThat(story.get(N1, SEAT, r(2, STRICT))).isUnavailable();
+        story.startAndWait(N3);
+        awaitSettled(story);
+        assertThat(story.get(N1, SEAT, r(2, STRICT))).hasValues("Ann");
+    }
+
     @Test
-    void aCopyOfAWholeClusterLeavesNoTraceInTheOriginal() {
+    void aBackupIsRecognisedAmongTheFilesOfItsFolder() {
+        Story story = Story.ofNodes(3).withJoin().productionTimes().start();
+        FolderCopy backup = story.backUp(N2);
+        bookWithoutN1AndStopAll(story);
+
+        story.copyOverFolder(N2, backup);
+
+        assertN2WaitsForN3(story);
+        assertThat(story.disk(N2).paths()).doesNotContain("kv/is-backup");
+    }
+
+    @ParameterizedTest(name = "the later folder was empty: {0}")
+    @ValueSource(booleans = {false, true})
+    void aNodeInItsFormerFolderSkipsNoOwner(boolean wiped) {
+        Story story = Story.ofNodes(3).productionTimes().start();
+        FolderCopy former = story.snapshot(N2);
+        if (wiped) {
+            story.restartWithEmptyDisk(N2);
+        } else {
+            story.moveFolder(N2);
+        }
+        awaitSettled(story);
+        story.waitFor(seconds(1));
+        bookWithoutN1AndStopAll(story);
+
+        story.replaceFolder(N2, former);
+
+        assertN2WaitsForN3(story);
+    }
+
+    /** n1 has missed the move, so only n3 knows of it, and n3 starts late. */
+    @Test
+    void aNodeThatHearsLateOfItsLaterFolderCatchesUp() {
+        Story story = Story.ofNodes(3).n(2).r(1).w(2).withJoin().productionTimes().start();
+        FolderCopy former = story.snapshot(N2);
+        FolderCopy ofN1 = story.snapshot(N1);
+        story.moveFolder(N2);
+        awaitSettled(story);
+        story.waitFor(seconds(1));
+        THREE.forEach(story::kill);
+        story.replaceFolder(N1, ofN1);
+        story.replaceFolder(N2, former);
+        story.startAndWait(N1);
+        story.startAndWait(N2);
+        story.waitUntil(() -> story.hasCaughtUp(N2), seconds(15));
+        int before = story.node(N2).store().watermark().incarnation();
+
+        story.startAndWait(N3);
+
+        story.waitUntil(() -> !story.hasCaughtUp(N2), seconds(5));
+        awaitSettled(story);
+        assertThat(story.node(N2).store().watermark().incarnation()).isNotEqualTo(before);
+        assertThat(story.node(N3).header().incarnations().replaced()).isEmpty();
+    }
+
+    @Test
+    void aNodeThatHasMissedAMoveAccusesNobody() {
+        Story story = Story.ofNodes(3).productionTimes().start();
+        story.put(N1, SEAT, "Ann", w(3));
+        story.waitFor(seconds(1));
+        byte[] unaware = story.disk(N1).file("kv/incarnations").bytes();
+        story.moveFolder(N2);
+        awaitSettled(story);
+        THREE.forEach(story::kill);
+        story.disk(N1).put("kv/incarnations", unaware);
+
+        story.startAndWait(N1);
+        story.startAndWait(N2);
+        story.waitFor(seconds(5));
+
+        assertThat(story.get(N1, SEAT, r(2, STRICT))).hasValues("Ann");
+    }
+
+    @Test
+    void emptyNodesBesideOneCopyWaitUntilTheOperatorNamesIt() {
+        Story story = Story.ofNodes(3).start();
+        story.put(N1, SEAT, "Ann", w(3));
+        story.moveFolder(N3);
+        List.of(N1, N2).forEach(story::restartWithEmptyDisk);
+        story.waitFor(seconds(20));
+
+        for (int node : THREE) {
+            assertRejected(story.tryPut(node, SEAT, w(1)), "n3 has a copy of the data");
+            assertThat(story.node(node).status().problems().toString())
+                    .contains("--join=127.0.0.1:9003")
+                    .doesNotContain("network", "reach");
+        }
+        story.join(N1, N3);
+        story.restart(N1);
+        awaitSettled(story);
+        assertThat(story.get(N2, SEAT, r(3, STRICT))).hasValues("Ann");
+    }
+
+    /** Each node is full, and lacks keys that the others have. */
+    @ParameterizedTest(name = "moved nodes: {0}")
+    @ValueSource(ints = {1, 3})
+    void onlyAWholeClusterThatHasMovedMayLackKeysForWhichItHasNoRoom(int moved) {
+        Story story =
+                Story.ofNodes(3)
+                        .productionTimes()
+                        .withoutAntiEntropy()
+                        .stores((node, store) -> store.withIndexBytes(20_000 + 2_000L * node))
+                        .start();
+        int keys = 0;
+        while (story.tryPut(N3, key("key-" + keys), w(1)) instanceof WriteOutcome.Written) {
+            keys++;
+        }
+        assertThat(story.holds(N1, key("key-" + (keys - 1)))).isFalse();
+
+        THREE.subList(0, moved).forEach(story::moveFolder);
+        story.waitFor(seconds(30));
+
+        assertThat(story.hasCaughtUp(N1)).isTrue();
+        assertThat(story.node(N1).catchUp().pendingPartitions() == 0).isEqualTo(moved == 3);
+    }
+
+    @ParameterizedTest(name = "copied once more: {0}")
+    @ValueSource(booleans = {false, true})
+    void aCopyOfAWholeClusterLeavesNoTraceInTheOriginal(boolean again) {
         Story real = Story.ofNodes(3).start();
         real.put(N1, SEAT, "Ann", w(3));
         Story copy = real.fork(THREE.stream().map(real::copyFolder).toList());
@@ -100,7 +236,7 @@ class ACopyIsNotItsOriginalTest {
         copy.waitFor(seconds(1));
         real.waitFor(copy.now() - real.now());
 
-        real.machine(N3).runInFolder(copy.snapshot(N3));
+        real.machine(N3).runInFolder(again ? copy.copyFolder(N3) : copy.snapshot(N3));
         real.waitFor(seconds(10));
 
         assertThat(real.node(N1).status().problems().toString())
@@ -111,7 +247,7 @@ class ACopyIsNotItsOriginalTest {
     }
 
     @Test
-    void aMovedClusterKeepsItsHintsAndAcceptsItsOldBackups() {
+    void aMovedClusterKeepsItsHintsAndRefusesItsOldBackups() {
         Story story = Story.ofNodes(3).productionTimes().start();
         FolderCopy backup = story.backUp(N2);
         ClusterId before = idOf(story, N1);
@@ -128,7 +264,14 @@ class ACopyIsNotItsOriginalTest {
         awaitSettled(story);
         assertThat(idOf(story, N1)).isNotEqualTo(before);
         assertThat(idOf(story, N1).family()).isEqualTo(before.family());
+        story.waitUntil(() -> !story.node(N1).catchUp().clusterIdentity().isNew(), seconds(5));
+        story.waitUntil(() -> !story.node(N3).catchUp().clusterIdentity().isNew(), seconds(5));
         story.restore(N2, backup);
+        story.waitFor(seconds(15));
+        assertThat(story.node(N2).status().problems().toString())
+                .contains("with an empty one", "export --data-dir");
+        assertRejected(story.tryPut(N2, key("refused"), w(1)), "is a copy");
+        story.restartWithEmptyDisk(N2);
         awaitSettled(story);
         assertThat(story.get(N2, SEAT, r(3, STRICT))).hasValues("Ann");
     }

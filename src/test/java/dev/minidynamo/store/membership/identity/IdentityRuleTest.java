@@ -15,7 +15,8 @@ import java.util.List;
 
 /**
  * The tables write a claim as a family and a branch: {@code A1} is held, {@code A1+} is new, {@code
- * A1~} is copied, and {@code -} is none. A set of nodes is written as their digits.
+ * A21+} is new and drawn from {@code A1}, {@code A1~} is copied, and {@code -} is none. A set of
+ * nodes is written as their digits.
  */
 class IdentityRuleTest {
 
@@ -51,13 +52,22 @@ class IdentityRuleTest {
                     half against one                 | 1 | 1234| -   |    | 2:A1 3:A1 4:B1                | A1
                     a lone cluster against a holder  | 2 | 123 | -   |    | 1:B1:1 3:A1                   | AWAIT_AGREEMENT
                     a copy beside its cluster        | 2 | 123 | A1~ |    | 1:A1 3:A1                     | A1
-                    a backup from before a move      | 2 | 123 | A1~ |    | 1:A2 3:A2                     | A2
+                    a backup from before a move      | 2 | 123 | A1~ | 13 | 1:A2 3:A2                     | AWAIT_AGREEMENT
+                    a copy of an experiment          | 3 | 123 | A2~ | 12 | 1:A1 2:A1                     | AWAIT_AGREEMENT
+                    an id drawn from that of a copy  | 2 | 123 | A1~ |    | 1:A21+ 3:A1~                  | A21+
+                    a copy of a drawn id             | 2 | 123 | A2~ |    | 1:A21+ 3:A2                   | A21+
+                    an id drawn from another branch  | 2 | 123 | A3~ |    | 1:A21+ 3:A21+                 | AWAIT_AGREEMENT
                     a copy beside another family     | 2 | 123 | A1~ | 13 | 1:B1 3:B1                     | AWAIT_AGREEMENT
                     copies beside one original       | 1 | 123 | A1~ |    | 2:A1~ 3:A1                    | AWAIT_HOLDERS
-                    a copy of a whole cluster        | 1 | 123 | A1~ |    | 2:A1~ 3:A2~                   | DRAW
+                    a copy of a whole cluster        | 1 | 123 | A1~ |    | 2:A1~ 3:A1~                   | DRAW
+                    copies of two branches           | 1 | 123 | A1~ |    | 2:A1~ 3:A2~                   | AWAIT_AGREEMENT
                     copies and a silent member       | 1 | 123 | A1~ |    | 2:A1~                         | AWAIT_COPIES
                     copies and an empty member       | 1 | 123 | A1~ |    | 2:A1~ 3:-                     | AWAIT_COPIES
-                    an empty node among copies       | 1 | 123 | -   |    | 2:A1~ 3:-                     | A1~
+                    an empty node among copies       | 1 | 123 | -   |    | 2:A1~ 3:A1~                   | A1~
+                    one copy of three                | 1 | 123 | -   |    | 2:A1~ 3:-                     | AWAIT_MORE_COPIES
+                    one copy that is named           | 1 | 123 | -   | 2  | 2:A1~ 3:-                     | A1~
+                    an empty node is named           | 1 | 123 | -   | 3  | 2:A1~ 3:-                     | AWAIT_MORE_COPIES
+                    too few copies of a grown ring   | 1 | 123 | -   |    | 2:A1~:12345 3:A1~:12345       | AWAIT_MORE_COPIES
                     an empty node and one copy       | 1 | 123 | -   |    | 2:A1~                         | AWAIT_COPIES
                     copies of two families           | 1 | 123 | A1~ |    | 2:A1~ 3:B1~                   | AWAIT_AGREEMENT
                     """)
@@ -87,7 +97,7 @@ class IdentityRuleTest {
 
         assertThat(rule.decide())
                 .isEqualTo(
-                        expected.length() > 3
+                        !expected.matches("[A-Z][0-9].*")
                                 ? IdentityRule.Step.valueOf(expected)
                                 : new IdentityRule.Take(claim(expected)));
     }
@@ -99,10 +109,14 @@ class IdentityRuleTest {
         "A1,  false, A2,  NONE",
         "A1,  false, -,   LOOK",
         "A1+, false, -,   ALL",
-        "A1,  false, A2~, LOOK",
+        "A1,  false, A1~, LOOK",
+        "A1,  false, A2~, NONE",
+        "A21+, false, A1~, LOOK",
+        "A21+, false, A1, NONE",
         "A1+, false, A1~, LOOK",
         "A1,  false, B1~, NONE",
-        "A1~, true,  A2~, GOSSIP",
+        "A1~, true,  A1~, GOSSIP",
+        "A1~, true,  A2~, NONE",
         "A1~, true,  B1~, NONE",
         "A1~, true,  A1,  NONE",
         "A1~, true,  -,   NONE",
@@ -129,6 +143,7 @@ class IdentityRuleTest {
         ClusterId id = new ClusterId((long) -text.charAt(0) << 32).withBranch(-text.charAt(1));
         return new ClusterClaim(
                 id,
-                text.endsWith("+") ? Status.NEW : text.endsWith("~") ? Status.COPIED : Status.HELD);
+                text.endsWith("+") ? Status.NEW : text.endsWith("~") ? Status.COPIED : Status.HELD,
+                text.length() == 4 ? id.withBranch(-text.charAt(2)) : null);
     }
 }

@@ -17,7 +17,7 @@ class FolderIdentityTest {
     @CsvSource({
         // case, origin, record, cluster-id, backup, result
         "a new folder,                  UNRECORDED,  ,               ,  false, - - false",
-        "a folder of 2.0.0,             UNRECORDED,  ,               1, false, 1 HELD false",
+        "an early release,              UNRECORDED,  ,               1, false, 1 HELD false",
         "a backup,                      UNRECORDED,  ,               1, true,  1 COPIED true",
         "a backup without an id,        UNRECORDED,  ,               ,  true,  - - true",
         "a restart,                     SAME_FILES,  1 HELD false,   1, false, 1 HELD false",
@@ -53,6 +53,8 @@ class FolderIdentityTest {
                         ? null
                         : new ClusterClaim(
                                 new ClusterId(Long.parseLong(words[0])), Status.valueOf(words[1])),
-                Boolean.parseBoolean(words[2]));
+                Boolean.parseBoolean(words[2])
+                        ? FolderIdentity.Kind.COPY
+                        : FolderIdentity.Kind.ORIGINAL);
     }
 }

@@ -8,6 +8,7 @@ import static dev.minidynamo.teaching.simulator.FaultKind.FOLDER_DELETED;
 import static dev.minidynamo.teaching.simulator.FaultKind.FOLDER_OF_A_COPY;
 import static dev.minidynamo.teaching.simulator.FaultKind.FOREIGN_FOLDER;
 import static dev.minidynamo.teaching.simulator.FaultKind.FORKED_FOLDER;
+import static dev.minidynamo.teaching.simulator.FaultKind.FORMER_FOLDER;
 import static dev.minidynamo.teaching.simulator.FaultKind.ISOLATE;
 import static dev.minidynamo.teaching.simulator.FaultKind.KILL;
 import static dev.minidynamo.teaching.simulator.FaultKind.LATE_START;
@@ -65,6 +66,9 @@ public final class OperatorPlanGenerator {
      */
     private static final long FORK_MILLIS = SimNodeOptions.GRACE_MILLIS + 16_000;
 
+    /** The time in which a moved node catches up and meets all members, despite other faults. */
+    private static final long MOVE_MILLIS = 20_000;
+
     /** How long a node is down while it gets an empty disk. */
     private static final long RESTART_MILLIS = 100;
 
@@ -118,12 +122,19 @@ public final class OperatorPlanGenerator {
         MIX_UP_FOLDERS,
         /** Stops all nodes, and starts some of them with empty folders before the others. */
         START_EMPTY_NODES_FIRST,
-        /** Restores a node from a {@code cp -r}, while a node with later writes is away. */
+        /**
+         * Restores a node from a {@code cp -r} or a backup, while a node with later writes is away.
+         */
         RESTORE_PLAIN_COPY,
         /** Moves the folders of some or all nodes to another file system. */
         MOVE_FOLDERS,
-        /** For a while, runs some nodes in the folders of a copy of the cluster. */
-        MIX_UP_WITH_A_COPY
+        /**
+         * For a while, runs some nodes in the folders of a copy of the cluster, or in copies of
+         * these.
+         */
+        MIX_UP_WITH_A_COPY,
+        /** Like {@link #RESTORE_PLAIN_COPY}, but starts a node that has moved in its old folder. */
+        RETURN_TO_FORMER_FOLDER
     }
 
     private final SimRandom random;
@@ -201,7 +212,8 @@ public final class OperatorPlanGenerator {
             case RESTORE_FROM_FORK_DURING_JOIN -> restoreFromForkDuringJoin();
             case MIX_UP_FOLDERS -> mixUpFolders(FOREIGN_FOLDER);
             case MIX_UP_WITH_A_COPY -> mixUpFolders(FOLDER_OF_A_COPY);
-            case RESTORE_PLAIN_COPY -> restorePlainCopy();
+            case RESTORE_PLAIN_COPY -> restoreBesideOutdatedNode(anyCopy(), 0);
+            case RETURN_TO_FORMER_FOLDER -> restoreBesideOutdatedNode(FORMER_FOLDER, MOVE_MILLIS);
             case MOVE_FOLDERS -> moveFolders();
             case START_EMPTY_NODES_FIRST -> startEmptyNodesFirst();
         };
@@ -465,7 +477,7 @@ public final class OperatorPlanGenerator {
         long at = SETTLED_MILLIS + random.nextInt(8_000);
         int first = random.nextInt(nodes);
         for (int wrong = random.nextInt(nodes - 1); wrong >= 0; wrong--) {
-            add(new Fault(at, kind, (first + wrong) % nodes, 0, 2_000 + delay(), 0));
+            add(new Fault(at, kind, (first + wrong) % nodes, 0, 2_000 + delay(), at % 2));
         }
         if (random.nextInt(2) == 0) {
             restartAll(at - 1);
@@ -476,14 +488,16 @@ public final class OperatorPlanGenerator {
     /**
      * One node misses some writes. Then all nodes stop, so that none remembers how much data the
      * restored node had. The other nodes start last, or are silent at first.
+     *
+     * @param calmMillis the time between the copy and the first missed write
      */
-    private SimClusterSpec restorePlainCopy() {
+    private SimClusterSpec restoreBesideOutdatedNode(FaultKind kind, long calmMillis) {
         int restored = random.nextInt(nodes);
         int behind = another(restored);
-        long at = SETTLED_MILLIS + 4_000 + random.nextInt(4_000);
+        long missedFrom = SETTLED_MILLIS + calmMillis;
+        long at = missedFrom + 4_000 + random.nextInt(4_000);
         long othersMillis = 5_000 + delay();
-        killFor(SETTLED_MILLIS, behind, at - SETTLED_MILLIS);
-        FaultKind kind = random.nextInt(3) == 0 ? MANUAL_BACKUP : PLAIN_COPY;
+        killFor(missedFrom, behind, at - missedFrom);
         add(new Fault(SETTLED_MILLIS, kind, restored, 0, at - SETTLED_MILLIS, random.nextInt(2)));
         boolean silent = random.nextInt(2) == 0;
         for (int node = 0; node < nodes; node++) {
@@ -495,7 +509,7 @@ public final class OperatorPlanGenerator {
             }
         }
         strictHolds = w > 1;
-        return finish(at, at + othersMillis + 8_000);
+        return finish(calmMillis == 0 ? at : missedFrom, at + othersMillis + 8_000);
     }
 
     /** No disk is lost, so all promises hold. */
@@ -553,6 +567,10 @@ public final class OperatorPlanGenerator {
      */
     private long delay() {
         return random.nextInt(random.nextInt(2) == 0 ? 3_000 : MAX_DELAY_MILLIS);
+    }
+
+    private FaultKind anyCopy() {
+        return List.of(MANUAL_BACKUP, PLAIN_COPY, BACKUP_COPIED_OVER).get(random.nextInt(3));
     }
 
     private FaultKind anyBackup() {
