@@ -6,7 +6,7 @@ const NAME = "keys-draft";
 /** The hidden fields are kept too, so that the next Save is still checked against the value from which the text began. */
 const FIELDS = ["name", "fromFile", "value", "type", "expiry", "seconds", "ifUnchanged", "seen", "seenElsewhere", "expiresAt", "mapping", "shownType"];
 
-/** @typedef {{ action: string, fields: Record<string, string | boolean> }} Draft */
+/** @typedef {{ key: string | null, fields: Record<string, string | boolean> }} Draft */
 
 /**
  * @param {HTMLFormElement} form the editor
@@ -18,15 +18,26 @@ export function keepDraft(form, onRestored) {
   // A reload sends a form again. That can be an earlier form than the draft, so the texts have to match.
   const isSentAgain = navigation?.type === "reload" && stored()?.fields.value === fieldsOf(form).value;
   if (isAnswer && (navigation?.type === "navigate" || isSentAgain)) store(null);
-  form.addEventListener("submit", () => store({ action: form.action, fields: fieldsOf(form) }));
+  form.addEventListener("submit", () => store({ key: keyOf(form), fields: fieldsOf(form) }));
   addEventListener("pageshow", () => {
     const draft = stored();
-    if (draft?.action !== form.action) return;
+    if (draft?.key !== keyOf(form)) return;
     store(null);
     restore(form, draft);
     onRestored();
   });
 }
+
+/** Removes a notice such as "Saved.", which is no longer true of the text in the editor. */
+export function removeConfirmation() {
+  document.querySelector("#key > .message[data-good=true]")?.remove();
+}
+
+/**
+ * Returns the encoded key, or null for a new key. The rest of the form's address describes the list beside the editor.
+ * @type {(form: HTMLFormElement) => string | null}
+ */
+const keyOf = (form) => new URL(form.action).search.match(/[?&]key=([^&]*)/)?.[1] ?? null;
 
 /** @type {(field: HTMLInputElement) => "checked" | "value"} */
 const stateOf = (field) => (field.type === "checkbox" ? "checked" : "value");
@@ -43,7 +54,8 @@ const fieldsOf = (form) => Object.fromEntries(controlsOf(form).map((field) => [f
  */
 function restore(form, { fields }) {
   for (const field of controlsOf(form)) if (field.name in fields) field[stateOf(field)] = fields[field.name];
-  for (const outdated of document.querySelectorAll("#key > .message[data-good=true], #draft")) outdated.remove();
+  removeConfirmation();
+  document.getElementById("draft")?.remove();
   const note = Object.assign(document.createElement("p"), { id: "draft", className: "message", role: "alert" });
   note.textContent = "The dashboard has not confirmed your last Save, so the editor still has your text. Save it again.";
   form.before(note);

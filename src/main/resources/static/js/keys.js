@@ -1,7 +1,7 @@
 // The page Keys works without this file. It keeps the page up to date, and guards what the user has entered.
 import { on } from "./bus.js";
 import { startForms } from "./forms.js";
-import { keepDraft } from "./keys-draft.js";
+import { keepDraft, removeConfirmation } from "./keys-draft.js";
 import { clock, renew } from "./part.js";
 import { follow } from "./stream.js";
 import { startTheme } from "./theme.js";
@@ -59,9 +59,15 @@ function showOpenRow() {
 /** @param {HTMLFormElement} form */
 function guard(form) {
   let unsaved = "unsaved" in form.dataset;
-  form.addEventListener("input", () => (unsaved = true));
+  /** Whether the browser is about to leave the page in order to send the form. */
+  let submitting = false;
+  form.addEventListener("input", () => {
+    unsaved = true;
+    removeConfirmation();
+  });
   form.addEventListener("submit", () => {
     unsaved = false;
+    submitting = true;
     lock(form, true);
   });
   // The editor is in use again if the user stops the request, or comes back to this page.
@@ -71,7 +77,11 @@ function guard(form) {
   });
   addEventListener("pageshow", ({ persisted }) => persisted && lock(form, false));
   keepDraft(form, () => (unsaved = true));
-  addEventListener("beforeunload", (event) => unsaved && event.preventDefault());
+  addEventListener("beforeunload", (event) => {
+    // Until the dashboard has answered a Save, only this tab has the text.
+    if (unsaved || (form.inert && !submitting)) event.preventDefault();
+    submitting = false;
+  });
   // A download in this tab would count as leaving the page.
   document.addEventListener("click", ({ target }) => target.closest(".download, #export")?.setAttribute("target", unsaved ? "_blank" : ""));
   followFile(form);

@@ -404,6 +404,45 @@ class KeysPageIT {
     }
 
     @Test
+    void theBrowserAsksBeforeATabIsClosedDuringASave() {
+        openKey("user/410/name");
+        List<String> dialogs = new ArrayList<>();
+        page.onDialog(dialog -> dialogs.add(dialog.type()));
+        editor().fill("first");
+        save("Saved.");
+        change("user/410/name", "first");
+        editor().press("x");
+        seen(message()).hasCount(0);
+        List<Route> held = new ArrayList<>();
+        page.route("**/keys?*", held::add);
+        BoundingBox save = page.locator("#save").boundingBox();
+        page.mouse().click(save.x + 9, save.y + 9);
+        page.waitForCondition(() -> !held.isEmpty());
+        assertThat(dialogs).isEmpty();
+
+        page.close(new Page.CloseOptions().setRunBeforeUnload(true));
+
+        page.context().waitForCondition(() -> !dialogs.isEmpty());
+        assertThat(dialogs).containsExactly("beforeunload");
+    }
+
+    @Test
+    void aKeptTextIsOfferedBesideAnyList() {
+        openKey("user/411/name");
+        editor().fill("typed with care");
+        page.route("**/keys?*", route -> route.abort("connectionrefused"));
+        page.locator("#save").click();
+        page.waitForCondition(() -> !page.url().startsWith("http"));
+        page.unrouteAll();
+
+        page.navigate(cluster.dashboardUrl() + "/keys?prefix=user/&key=user/412/name");
+        seen(editor()).hasValue("name 412");
+        page.navigate(cluster.dashboardUrl() + "/keys?find=411&key=user/411/name");
+
+        seen(editor()).hasValue("typed with care");
+    }
+
+    @Test
     void aFormThatIsSentTwiceIsNoConflict() {
         openKey("user/402/name");
         editor().fill("once");
