@@ -3,6 +3,7 @@ package dev.minidynamo.config;
 import static org.springframework.core.env.StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.config.ConfigDataLocation;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.env.ConfigTreePropertySource;
@@ -66,6 +67,13 @@ public final class CredentialCheck {
     private static final List<String> OPTION_VARIABLES =
             List.of("JAVA_OPTS", "JAVA_OPTIONS", "JVM_OPTS", "DYNAMO_OPTS");
 
+    /** The clients of DynamoDB often get their key in this variable. */
+    private static final String OF_DYNAMODB = "DYNAMO_SECRET_ACCESS_KEY";
+
+    /** Matches the properties and variables that name the locations of settings. */
+    private static final Pattern LOCATIONS =
+            Pattern.compile("(?i)spring.config.(import|location|additional.?location)([_\\[].*)?");
+
     private CredentialCheck() {}
 
     /** A property whose name looks like that of a credential. */
@@ -81,6 +89,7 @@ public final class CredentialCheck {
         requireNoFolder(new File(environment.getProperty("user.dir"), "application.yaml"));
         Map<String, String> used = new HashMap<>();
         List<Attempt> unread = new ArrayList<>();
+        List<ConfigDataLocation> locations = new ArrayList<>();
         for (PropertySource<?> source : environment.getPropertySources()) {
             if (!(source instanceof EnumerablePropertySource<?> listed)) {
                 continue;
@@ -92,7 +101,10 @@ public final class CredentialCheck {
             boolean variables = source instanceof SystemEnvironmentPropertySource;
             for (String name : listed.getPropertyNames()) {
                 Matcher similar = (variables ? VARIABLE : PROPERTY).matcher(name);
-                if (similar.find()) {
+                if (LOCATIONS.matcher(name).matches()) {
+                    String list = environment.resolvePlaceholders("" + source.getProperty(name));
+                    locations.addAll(ConfigTrees.locationsIn(list));
+                } else if (similar.find() && !name.equals(OF_DYNAMODB)) {
                     String credential = readAs(name, source);
                     if (credential != null) {
                         used.computeIfAbsent(credential, _ -> text(name, source, environment));
@@ -123,6 +135,27 @@ public final class CredentialCheck {
             }
         }
         checkOptionVariables(environment, used.keySet());
+        locations.forEach(location -> requireReadAsTree(location, used.keySet()));
+    }
+
+    /**
+     * Without {@code configtree:}, Spring looks only for an {@code application.yaml} in a folder.
+     */
+    private static void requireReadAsTree(ConfigDataLocation location, Set<String> used) {
+        String path = location.getNonPrefixedValue("file:");
+        for (File folder : ConfigTrees.folders(path)) {
+            for (String credential : CREDENTIALS) {
+                if (!used.contains(credential) && new File(folder, credential).exists()) {
+                    throw new CommandException(
+                            "the file %s would be ignored; to read it, set %s=%s%s"
+                                    .formatted(
+                                            new File(folder, credential),
+                                            ConfigTrees.VARIABLE,
+                                            ConfigTrees.PREFIX,
+                                            path));
+                }
+            }
+        }
     }
 
     /** Docker mounts an empty folder in place of a file that does not exist. */

@@ -3,6 +3,7 @@ package dev.minidynamo.cli.commands;
 import dev.minidynamo.api.Credential;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
+import dev.minidynamo.config.ConfigTrees;
 import dev.minidynamo.config.Settings;
 
 import org.jspecify.annotations.Nullable;
@@ -155,9 +156,10 @@ class ClientOptions {
     }
 
     /**
-     * Returns the given token, or else the value of the first credential whose variable is set. An
-     * empty variable counts as not set, as it does for a server. Picocli cannot read the variable
-     * itself, because it would replace a {@code ${NAME}} in the token.
+     * Returns the given token, or else the value of the first credential whose variable is set, or
+     * else of the first one that has a file in a {@code configtree:}. An empty variable counts as
+     * not set, as it does for a server. Picocli cannot read the variable itself, because it would
+     * replace a {@code ${NAME}} in the token.
      */
     private static @Nullable String tokenOf(@Nullable String given, Credential... credentials) {
         if (given != null) {
@@ -168,6 +170,15 @@ class ClientOptions {
             String value = System.getenv(credential.variable());
             if (value != null && !value.isBlank()) {
                 Settings.requirePrintable(credential.variable(), value);
+                return value;
+            }
+        }
+        String imports = System.getenv().getOrDefault(ConfigTrees.VARIABLE, "");
+        for (Credential credential : credentials) {
+            String value =
+                    imports.isBlank() ? null : ConfigTrees.read(imports, credential.property());
+            if (value != null) {
+                Settings.requirePrintable(credential.property(), value);
                 return value;
             }
         }

@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.minidynamo.cli.servers.CommandErrorPrinter;
 import dev.minidynamo.config.CommandException;
 import dev.minidynamo.config.CommandLineFlags;
+import dev.minidynamo.config.ConfigTrees;
 import dev.minidynamo.config.Settings;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -204,6 +207,8 @@ class CredentialSourcesTest {
                         "SECRET",
                         "API_TOKEN",
                         "DYNAMODB_SECRET",
+                        "DYNAMO_SECRET_ACCESS_KEY",
+                        "DYNAMO_ACCESS_KEY_ID",
                         "MINI_DYNAMO_OPTIONAL_SECRET",
                         "DYNAMO_TOKEN_ISSUER_SERVICE_HOST",
                         "DYNAMO_SECRETS_SERVICE_PORT_HTTP",
@@ -234,6 +239,61 @@ class CredentialSourcesTest {
         set(Source.CONFIG_TREE, "dynamo.sync", "true");
         Files.createDirectory(folder.resolve("secrets/dynamo.secret"));
         assertThat(error()).contains("dynamo.secret is a folder");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'',               /,  would be ignored",
+        "optional:file:,   /,  would be ignored",
+        "'',               '', is a folder",
+        "configtree:,      '', must end with a slash",
+        "optional:configtree:, '', must end with a slash"
+    })
+    void aSlipInTheLocationOfAConfigTreeEndsTheStart(String prefix, String end, String cause)
+            throws IOException {
+        set(Source.CONFIG_TREE, "dynamo.secret", HUSH);
+        String location = prefix + folder.resolve("secrets") + end;
+        variables.put("SPRING_CONFIG_IMPORT", location);
+        assertThat(error()).contains(cause, "configtree:");
+
+        variables.clear();
+        set(Source.YAML, "spring.config.import", location);
+        assertThat(error()).contains(cause, "configtree:");
+    }
+
+    @Test
+    void aFolderMayHaveBothSettingsAndCredentials() throws IOException {
+        set(Source.CONFIG_TREE, "dynamo.secret", HUSH);
+        variables.put("SPRING_CONFIG_ADDITIONAL_LOCATION", folder.resolve("secrets") + "/");
+        assertThat(start().secret()).isEqualTo(HUSH);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"secrets", "secrets/dynamo.secret", "secrets/other"})
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
+    void aDanglingLinkEndsTheStartIfItMayHideACredential(String name) throws IOException {
+        Path link = folder.resolve(name);
+        Files.createDirectories(link.getParent());
+        Files.createSymbolicLink(link, folder.resolve("missing"));
+        variables.put("SPRING_CONFIG_IMPORT", "optional:configtree:" + folder + "/secrets/");
+
+        if (name.endsWith("other")) {
+            assertThat(start().confidential()).isEmpty();
+        } else {
+            assertThat(error()).startsWith(link + " is a link");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"configtree:%s/secrets/", "optional:configtree:%s/none/, configtree:%<s/*/"})
+    void aCommandReadsTheSameFileAsAServer(String pattern) throws IOException {
+        set(Source.CONFIG_TREE, "dynamo.secret", HUSH + "\r");
+        String imports = pattern.formatted(folder);
+        variables.put("SPRING_CONFIG_IMPORT", imports);
+
+        assertThat(ConfigTrees.read(imports, "dynamo.secret")).isEqualTo(start().secret());
+        assertThat(ConfigTrees.read(imports, "dynamo.api-token")).isNull();
     }
 
     @Test

@@ -151,7 +151,7 @@ class JoinTest extends CommandLineFixture {
         assertThat(run("--join=127.0.0.1:9002", cluster("127.0.0.1:9001"))).isEqualTo(2);
         assertOneSentence(
                 "--join names 127.0.0.1:9002, which is no member of this cluster. To add a single"
-                    + " node to another cluster, also give its name, such as --id=n4.");
+                        + " node to another cluster, also give its name, such as --id=n4.");
         err.getBuffer().setLength(0);
         assertThat(join("n4", "there")).isEqualTo(2);
         assertThat(err.toString())
