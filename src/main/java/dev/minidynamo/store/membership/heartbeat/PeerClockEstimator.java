@@ -26,6 +26,13 @@ final class PeerClockEstimator {
     private static final long SLACK_NANOS = 50_000_000;
 
     /**
+     * An answer that takes this long is ignored. A sample can be wrong by half of its round trip,
+     * and a node refuses writes if its clock seems to be half a second ahead. Such an answer
+     * arrives only if this node was too busy to let the heartbeat time out.
+     */
+    private static final long MAX_ROUND_TRIP_NANOS = 990_000_000;
+
+    /**
      * @param baseNanos the peer's wall clock at the moment when this node's monotonic clock was
      *     zero; a jump of this node's wall clock does not change this value
      */
@@ -38,6 +45,9 @@ final class PeerClockEstimator {
 
     void add(long sentNanos, long receivedNanos, long peerWallMillis) {
         long roundTrip = receivedNanos - sentNanos;
+        if (roundTrip >= MAX_ROUND_TRIP_NANOS) {
+            return;
+        }
         long base = peerWallMillis * Clock.NANOS_PER_MILLI - (sentNanos + roundTrip / 2);
         Sample sample = new Sample(roundTrip, base, receivedNanos);
         if (best != null && contradicts(best, sample)) {
