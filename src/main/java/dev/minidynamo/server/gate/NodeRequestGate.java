@@ -7,6 +7,7 @@ import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.kv.KeyService;
 import dev.minidynamo.server.loop.BufferingServletResponse;
 import dev.minidynamo.server.loop.ConnectionLimiter;
+import dev.minidynamo.server.loop.EventLoopConnector;
 import dev.minidynamo.web.ApiOptions;
 import dev.minidynamo.web.HttpBodyMemoryBudget;
 import dev.minidynamo.web.KeyRoute;
@@ -20,6 +21,7 @@ import dev.minidynamo.web.gate.RequestGate;
 
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpMethod;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.http.PreEncodedHttpField;
 import org.eclipse.jetty.server.Request;
@@ -186,6 +188,11 @@ public final class NodeRequestGate extends RequestGate {
         }
 
         private void dispatch(BufferedRequest buffered) {
+            if (isAbandonedWrite()) {
+                buffered.release();
+                RequestGate.refuse(abandoned(), request, response, callback);
+                return;
+            }
             if (waits) {
                 ConnectionLimiter.expectSilence(request);
             }
@@ -195,6 +202,24 @@ public final class NodeRequestGate extends RequestGate {
             } else {
                 request.getContext().execute(() -> callServlets(buffered));
             }
+        }
+
+        /**
+         * Whether a write has waited at a paused node until its client gave up. It would get its
+         * version only now, and so win over the writes that the client has sent since.
+         */
+        private boolean isAbandonedWrite() {
+            return route == NodeRoute.KEYS
+                    && !HttpMethod.GET.is(request.getMethod())
+                    && !HttpMethod.HEAD.is(request.getMethod())
+                    && EventLoopConnector.isAbandoned(request);
+        }
+
+        private static ProblemException abandoned() {
+            return ProblemException.retryLater(
+                            "the client closed its connection while this node stood still; nothing"
+                                    + " was stored")
+                    .with("outcome", RequestOutcome.REJECTED.word());
         }
 
         private void callServlets(BufferedRequest buffered) {

@@ -183,7 +183,7 @@ public final class ConnectionLimiter implements Connection.Listener {
                 && plain.hasUnreadAnswer();
     }
 
-    private static EndPoint socketOf(Connection connection) {
+    static EndPoint socketOf(Connection connection) {
         EndPoint endPoint = connection.getEndPoint();
         return endPoint instanceof EndPoint.Wrapper tls ? tls.unwrap() : endPoint;
     }

@@ -10,6 +10,7 @@ import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.util.BufferUtil;
@@ -82,6 +83,16 @@ public final class EventLoopConnector extends ServerConnector {
         };
     }
 
+    /**
+     * Whether a request has waited through a stall of this node, and its client has closed the
+     * connection meanwhile. Only a stall makes this method read from the socket.
+     */
+    public static boolean isAbandoned(Request request) {
+        return ConnectionLimiter.socketOf(request.getConnectionMetaData().getConnection())
+                        instanceof Client client
+                && client.hasLeftDuringStall();
+    }
+
     @Override
     public void accept(int acceptor) throws IOException {
         SocketChannel channel = ((ServerSocketChannel) getTransport()).accept();
@@ -133,6 +144,9 @@ public final class EventLoopConnector extends ServerConnector {
         /** The number of the last request on this connection that waits for a change. */
         volatile long waitingRequest = -1;
 
+        /** The first byte of a further request, which {@link #hasLeftDuringStall} has read. */
+        private volatile @Nullable Byte readAhead;
+
         Client(SocketChannel channel, SelectionKey key) {
             super(channel, null, key, EventLoopConnector.this.getScheduler());
             this.key = key;
@@ -178,8 +192,31 @@ public final class EventLoopConnector extends ServerConnector {
             }
         }
 
+        /** A socket shows its end only to a read, so this method reads one byte. */
+        private boolean hasLeftDuringStall() {
+            if (!loop.onLoop() || !loop.wasStalled() || readAhead != null) {
+                return false;
+            }
+            ByteBuffer next = ByteBuffer.allocate(1);
+            try {
+                int read = getChannel().read(next);
+                if (read > 0) {
+                    readAhead = next.get(0);
+                }
+                return read < 0;
+            } catch (IOException reset) {
+                return true;
+            }
+        }
+
         @Override
         public int fill(ByteBuffer buffer) throws IOException {
+            Byte first = readAhead;
+            if (first != null) {
+                int appended = BufferUtil.append(buffer, ByteBuffer.wrap(new byte[] {first}));
+                readAhead = appended == 0 ? first : null;
+                return appended;
+            }
             if (readsLeft <= 0 && !isInputShutdown()) {
                 return 0;
             }

@@ -47,6 +47,12 @@ public final class EventLoop implements Scheduler, AutoCloseable {
      */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
+    /** A timer that is late by this time shows that the loop, or the whole process, stood still. */
+    private static final long STALL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** The time after a stall in which the loop may still read requests that have waited. */
+    private static final long BACKLOG_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private final Thread thread;
     private final Consumer<Throwable> onFatalError;
     private final Selector selector;
@@ -55,6 +61,7 @@ public final class EventLoop implements Scheduler, AutoCloseable {
     private final PriorityQueue<ScheduledTask> timers = new PriorityQueue<>();
     private final ArrayDeque<Runnable> whenIdle = new ArrayDeque<>();
     private int busyRounds;
+    private long backlogUntilNanos = System.nanoTime();
 
     private volatile boolean selecting;
     private volatile boolean stopped;
@@ -137,6 +144,23 @@ public final class EventLoop implements Scheduler, AutoCloseable {
                 });
     }
 
+    /**
+     * Whether the loop has just stood still, for example because the process was paused. A request
+     * may then have waited in its socket for a long time. Called on the loop.
+     */
+    public boolean wasStalled() {
+        long now = System.nanoTime();
+        noticeStall(now);
+        return now - backlogUntilNanos < 0;
+    }
+
+    private void noticeStall(long nowNanos) {
+        ScheduledTask next = timers.peek();
+        if (next != null && nowNanos - next.dueNanos >= STALL_NANOS) {
+            backlogUntilNanos = nowNanos + BACKLOG_NANOS;
+        }
+    }
+
     public boolean onLoop() {
         return Thread.currentThread() == thread;
     }
@@ -191,6 +215,7 @@ public final class EventLoop implements Scheduler, AutoCloseable {
         }
         round.clear();
         long now = System.nanoTime();
+        noticeStall(now);
         while (!stopped && !timers.isEmpty() && timers.element().dueNanos - now <= 0) {
             timers.remove().task.run();
         }
