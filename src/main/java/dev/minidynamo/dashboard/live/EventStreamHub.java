@@ -5,6 +5,8 @@ import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.EventTimeline;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.http.HttpStatus;
@@ -46,6 +48,8 @@ public final class EventStreamHub {
 
     /** An event of the stream; {@code moment} is set if it changes what pages show. */
     private record Message(String name, Object body, @Nullable Moment moment) {}
+
+    private static final Logger LOG = LoggerFactory.getLogger(EventStreamHub.class);
 
     /** The number of pages that may be connected at a time. Each holds a connection and a queue. */
     public static final int MAX_PAGES = 100;
@@ -198,16 +202,31 @@ public final class EventStreamHub {
 
         private void send() {
             try {
-                while (true) {
+                boolean connected = true;
+                while (connected) {
                     Message message = queue.take();
-                    String data = JsonMapper.shared().writeValueAsString(bodyOf(message));
-                    emitter.send(SseEmitter.event().name(message.name).data(data));
+                    connected =
+                            write(
+                                    message.name,
+                                    JsonMapper.shared().writeValueAsString(bodyOf(message)));
                 }
-            } catch (IOException | IllegalStateException | InterruptedException gone) {
-                forget();
+            } catch (InterruptedException closed) {
+                // The stream has ended.
             } catch (RuntimeException bug) {
-                forget();
-                emitter.completeWithError(bug);
+                LOG.error("An update of a page failed because of a bug. The page reconnects.", bug);
+                emitter.complete();
+            } finally {
+                pages.remove(this);
+            }
+        }
+
+        /** Sends an event; returns false if the browser has left, or the stream has ended. */
+        private boolean write(String name, String data) {
+            try {
+                emitter.send(SseEmitter.event().name(name).data(data));
+                return true;
+            } catch (IOException | IllegalStateException gone) {
+                return false;
             }
         }
 

@@ -51,6 +51,9 @@ class EventStreamHubTest {
     private final EventStreamHub hub =
             new EventStreamHub(poller, timeline, new TrafficGenerator(poller, http, supervisor));
 
+    private EventStreamHub.PageView view =
+            moment -> Map.of("word", moment.cluster().head("n1").word());
+
     /** Blocks the writes of the stream's thread until the test lets the page read. */
     private final class Held extends ServletOutputStream {
 
@@ -94,7 +97,7 @@ class EventStreamHubTest {
 
         @GetMapping("/events")
         SseEmitter events() {
-            return hub.connect(moment -> Map.of("word", moment.cluster().head("n1").word()));
+            return hub.connect(view);
         }
     }
 
@@ -161,6 +164,16 @@ class EventStreamHubTest {
         hub.closeStreams();
 
         assertThat(page.getAsyncResult(5_000)).isNull();
+    }
+
+    @Test
+    void aBugInAFragmentEndsTheStreamSoThatThePageReconnects() throws Exception {
+        view =
+                _ -> {
+                    throw new IllegalStateException("a bug");
+                };
+
+        assertThat(connected().getAsyncResult(TIMEOUT_SECONDS * 1_000L)).isNull();
     }
 
     /** By these fields, {@code stream.js} notices new members, and a new dashboard. */
