@@ -1,4 +1,4 @@
-// Three charts of the last five minutes, with a band for each time in which a node was away or catching up, or the network was split.
+// Three charts of the last five minutes, with a band for each time in which a node was away or catching up, or a link had a fault.
 /* global uPlot */
 import { on } from "./bus.js";
 import { clock } from "./part.js";

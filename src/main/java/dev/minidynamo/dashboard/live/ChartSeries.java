@@ -50,7 +50,7 @@ public final class ChartSeries {
 
     /**
      * A mark in the charts at the time when a node's state changed. If {@code node} is {@link
-     * #NETWORK}, it marks the start or end of a split.
+     * #NETWORK}, it marks a change of the faults of the links.
      */
     public record Mark(long t, String node, String what) {}
 
@@ -64,8 +64,7 @@ public final class ChartSeries {
         long now = snapshot.atMillis();
         Sample sample = sampleOf(snapshot);
         samples.addLast(sample);
-        boolean split = NetworkSplit.of(snapshot).filter(NetworkSplit::cut).isPresent();
-        mark(now, NETWORK, split ? "split" : "up");
+        mark(now, NETWORK, stateOfLinks(snapshot));
         snapshot.running().forEach(node -> everUp.add(node.id()));
         for (String id : List.copyOf(everUp)) {
             if (snapshot.node(id).isEmpty()) {
@@ -143,6 +142,22 @@ public final class ChartSeries {
         return coordinator.rejected()
                 + coordinator.indeterminate()
                 + coordinator.readsUnavailable();
+    }
+
+    /** Returns words such as "split, slow links", or "up" if no link has a fault. */
+    private static String stateOfLinks(ClusterSnapshot snapshot) {
+        long cut = snapshot.links().stream().filter(link -> link.fault().drop()).count();
+        long slow = snapshot.links().size() - cut;
+        List<String> faults = new ArrayList<>();
+        if (NetworkSplit.of(snapshot).filter(NetworkSplit::cut).isPresent()) {
+            faults.add("split");
+        } else if (cut > 0) {
+            faults.add(cut == 1 ? "cut link" : "cut links");
+        }
+        if (slow > 0) {
+            faults.add(slow == 1 ? "slow link" : "slow links");
+        }
+        return faults.isEmpty() ? "up" : String.join(", ", faults);
     }
 
     private String stateOf(ClusterSnapshot snapshot, NodeSnapshot node) {

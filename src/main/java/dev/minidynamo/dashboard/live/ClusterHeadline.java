@@ -261,38 +261,61 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
 
     /**
      * Describes the restart of a node, if that is the latest thing that has happened in the
-     * cluster.
+     * cluster. Nodes that came back while this node was starting are named together with it.
      */
     private Optional<String> describeRestart() {
-        return snapshot.nodes().stream()
-                .filter(node -> node.hasJustRecovered() && isLastNews(node))
-                .flatMap(node ->
-                        NodeStart.of(snapshot, node)
-                                .map(start ->
-                                        node.id()
-                                                + " is back: it "
-                                                + start.phrase()
-                                                + describeReceivedHints(node))
-                                .stream())
-                .findFirst();
+        List<NodeSnapshot> returned = snapshot.nodes().stream().filter(this::hasReturned).toList();
+        return returned.stream()
+                .filter(this::isLastNews)
+                .findFirst()
+                .map(last ->
+                        describeReturn(
+                                returned.stream()
+                                        .filter(node ->
+                                                node.equals(last)
+                                                        || node.sinceMillis()
+                                                                >= startMillisOf(last))
+                                        .toList()));
     }
 
-    private String describeReceivedHints(NodeSnapshot node) {
+    private String describeReturn(List<NodeSnapshot> nodes) {
+        List<NodeStart> starts =
+                nodes.stream().flatMap(node -> NodeStart.of(snapshot, node).stream()).toList();
+        String loaded =
+                nodes.size() == 1
+                        ? " is back: it " + starts.getFirst().phrase()
+                        : " are back: they replayed "
+                                + DisplayFormat.count(
+                                        starts.stream().mapToLong(NodeStart::records).sum(),
+                                        "record")
+                                + " of their logs";
+        long hints = nodes.stream().mapToLong(this::hintsReceivedBy).sum();
+        return DisplayFormat.list(ids(nodes))
+                + loaded
+                + (hints == 0 ? "" : ", then received " + DisplayFormat.count(hints, "hint"));
+    }
+
+    private long hintsReceivedBy(NodeSnapshot node) {
         LocalCopiesReport report = snapshot.copies().of(node.view().id()).report();
-        return report == null || report.hintsReceived() == 0
-                ? ""
-                : ", then received " + DisplayFormat.count(report.hintsReceived(), "hint");
+        return report == null ? 0 : report.hintsReceived();
     }
 
-    /**
-     * Whether a node has returned to a running cluster, no link has had a fault since its start,
-     * and no other node has come back later.
-     */
+    /** Whether a node has just returned with its data to a cluster that was running. */
+    private boolean hasReturned(NodeSnapshot started) {
+        return started.hasJustRecovered()
+                && NodeStart.of(snapshot, started).isPresent()
+                && snapshot.nodes().stream()
+                        .anyMatch(node -> node.sinceMillis() < startMillisOf(started));
+    }
+
+    /** Whether no link has had a fault since a node's start, and no node has come back later. */
     private boolean isLastNews(NodeSnapshot started) {
-        long startMillis = started.lastReport().atMillis() - started.uptimeMillis();
-        return snapshot.linkFaultMillis() < startMillis
-                && snapshot.nodes().stream().anyMatch(node -> node.sinceMillis() < startMillis)
+        return snapshot.linkFaultMillis() < startMillisOf(started)
                 && snapshot.nodes().stream()
                         .allMatch(node -> node.sinceMillis() <= started.sinceMillis());
+    }
+
+    private static long startMillisOf(NodeSnapshot node) {
+        return node.lastReport().atMillis() - node.uptimeMillis();
     }
 }

@@ -224,6 +224,37 @@ class ClusterHeadlineTest {
         assertThat(headline(new SampleCopies().started("n2", null, 7).in(all))).isEqualTo(expected);
     }
 
+    @Test
+    void nodesThatReturnTogetherAreNamedTogether() {
+        ClusterSnapshot all = healthy(3);
+        String ring = Long.toHexString(all.ring().fingerprint());
+        for (String id : List.of("n2", "n3")) {
+            all =
+                    told(
+                            all,
+                            id,
+                            Map.of(
+                                    "ringFingerprint",
+                                    ring,
+                                    "startedMillis",
+                                    NOW - 20_000,
+                                    "clock",
+                                    Map.of("wallMillis", NOW)));
+        }
+        NodeSnapshot n1 = all.nodes().getFirst();
+        NodeSnapshot n2 = all.nodes().get(1);
+        all = with(all, new NodeSnapshot(n1.view(), UP, NOW - 60_000, n1.lastReport()));
+        all = with(all, new NodeSnapshot(n2.view(), UP, NOW - 14_000, n2.lastReport()));
+
+        assertThat(
+                        headline(
+                                new SampleCopies()
+                                        .started("n2", null, 7)
+                                        .started("n3", null, 2)
+                                        .in(all)))
+                .isEqualTo("n2 and n3 are back: they replayed 9 records of their logs.");
+    }
+
     @ParameterizedTest
     @CsvSource({"STARTING, starting", "UP, not in the ring"})
     void aNodeOutsideTheRingIsStartingOnlyUntilItsProcessIsUp(ProcessState state, String word) {

@@ -63,6 +63,24 @@ class RatesTest {
     }
 
     @Test
+    void theChartsMarkSlowLinksAlsoDuringASplit() {
+        ChartSeries series = new ChartSeries();
+        ClusterSnapshot whole = SampleSnapshots.healthy(3);
+        var slow = new ClusterSnapshot.Link("n2", "n3", new NodeReport.Link(false, 300, 0, 0), 0);
+        var cut = ClusterSnapshot.Link.cut("n1", "n2");
+        for (List<ClusterSnapshot.Link> links :
+                List.of(
+                        List.of(slow),
+                        List.of(slow, cut),
+                        List.of(slow, cut, ClusterSnapshot.Link.cut("n1", "n3")))) {
+            series.add(new ClusterSnapshot(whole.atMillis(), whole.ring(), whole.nodes(), links));
+        }
+        assertThat(series.marks())
+                .extracting(ChartSeries.Mark::what)
+                .containsExactly("slow link", "cut link, slow link", "split, slow link");
+    }
+
+    @Test
     void theRateUsesTheClockOfTheNode() {
         assertThat(sample(NodeCondition.UP, 10_000, 500).ops()).isZero();
         assertThat(sample(NodeCondition.UP, 10_500, 600).ops()).isEqualTo(200);
