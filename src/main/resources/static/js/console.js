@@ -1,9 +1,6 @@
-// Keeps the console of a page from asking a node that has stopped, from showing the answer for another key, and from
-// changing a key that the user has not typed without a question.
+// Keeps the console of a page from asking a node that has stopped, and from showing the answer for another key.
 import { on } from "./bus.js";
-import { fetchPart } from "./part.js";
 import { followAlso } from "./stream.js";
-import { whileWaiting } from "./toast.js";
 
 const STOPPED = ["down", "paused", "unknown"];
 
@@ -33,25 +30,6 @@ function showAnswer() {
   const result = document.getElementById("console-result");
   result.querySelector("#last-get")?.scrollIntoView({ block: "nearest" });
   (result.querySelector(".value") ?? result.querySelector(".headline"))?.scrollIntoView({ block: "nearest" });
-}
-
-/**
- * Shows the dashboard's question about a request, if it has one, and adds the confirmation to the request.
- * @param {URLSearchParams} body the fields of any form
- * @returns {Promise<boolean>} whether the request is to be sent
- */
-export async function confirmFilledKey(body) {
-  if (!body.get("filledKey") || body.get("operation") === "get") return true;
-  const place = document.getElementById("console-question");
-  place.replaceChildren();
-  await whileWaiting(fetchPart("parts/question", place.id, { method: "POST", body }));
-  if (!place.hasChildNodes()) return false; // the dashboard has refused, and a toast says why
-  body.set("confirm", "yes");
-  const dialog = place.querySelector("dialog");
-  if (!dialog) return true;
-  dialog.showModal();
-  await new Promise((closed) => dialog.addEventListener("close", closed));
-  return dialog.returnValue === "yes";
 }
 
 /** Chooses another node when the chosen one stops. A visitor can still choose a node that has stopped. */

@@ -1,9 +1,7 @@
 // Sends forms without leaving the page. data-act: a control; data-part: fetches a part of the page into place.
 import { tell } from "./bus.js";
-import { confirmFilledKey } from "./console.js";
 import { fetchPart, PATIENCE } from "./part.js";
-import { agreed } from "./question.js";
-import { informed } from "./stream.js";
+import { agreed, ASK_FIRST } from "./question.js";
 import { toast, whileWaiting } from "./toast.js";
 
 const busy = new WeakSet();
@@ -35,22 +33,19 @@ function storeByEnter(event) {
 
 async function send(event, form, how) {
   const button = event.submitter ?? form.querySelector("button");
-  const confirm = button.dataset.confirm ?? form.dataset.confirm;
-  if (confirm && !informed) return; // the browser sends it, and the dashboard asks where it must
   event.preventDefault();
   if (busy.has(form)) return;
   const body = new URLSearchParams(new FormData(form, event.submitter));
-  const endsScenario = document.getElementById("abort-scenario"); // the dashboard then asks about both
-  if (!endsScenario && stopsWrites(confirm, body) && !(await confirmed(button))) return;
   busy.add(form);
   button.setAttribute("aria-disabled", "true"); // not disabled, which would take the focus from it
   try {
-    if (!(await confirmFilledKey(body))) return;
     const action = button.getAttribute("formaction") ?? form.getAttribute("action");
     const wait = "slow" in form.dataset ? (request) => request : whileWaiting; // a slow action is not late
-    const question = await wait(how(form, body, action, { "X-Ask-First": "true" }));
-    if (question && (await agreed(question))) await wait(how(form, body, action));
-    else if (question) document.getElementById("next-step")?.focus(); // or a clicker's Space would press this button again
+    const question = await wait(how(form, body, action));
+    if (!question) return;
+    body.set("confirm", "yes");
+    if (await agreed(question)) await wait(how(form, body, action));
+    else document.getElementById("next-step")?.focus(); // or a clicker's Space would press this button again
   } catch (error) {
     const late = error.name === "TimeoutError";
     toast(late ? "No answer in time. The action may still take effect." : "The dashboard does not answer.", false);
@@ -60,32 +55,15 @@ async function send(event, form, how) {
   }
 }
 
-// data-confirm is "true" or "false", or says that the answer depends on the link that the form names.
-function stopsWrites(confirm, body) {
-  if (confirm !== "by-link") return confirm === "true";
-  const names = [`${body.get("a")} ${body.get("b")}`, `${body.get("b")} ${body.get("a")}`];
-  return [...document.querySelectorAll("[data-stops-writes=true]")].some((link) => names.includes(link.dataset.between));
-}
-
-function confirmed(button) {
-  const dialog = document.getElementById("confirm");
-  document.getElementById("confirm-yes").textContent = button.getAttribute("aria-label") ?? button.textContent;
-  dialog.returnValue = "no";
-  dialog.showModal();
-  return new Promise((decide) => {
-    dialog.addEventListener("close", () => decide(dialog.returnValue === "yes"), { once: true });
-  });
-}
-
-async function act(form, body, action, headers) {
+async function act(form, body, action) {
   const answer = await fetch(action, {
     method: "POST",
     body,
-    headers: { Accept: "application/json", ...headers },
+    headers: { Accept: "application/json", [ASK_FIRST]: "true" },
     signal: AbortSignal.timeout("slow" in form.dataset ? 4 * PATIENCE : PATIENCE), // a process starts
   });
+  if (answer.headers.has(ASK_FIRST)) return answer.text();
   const told = await answer.json().catch(() => ({}));
-  if (told.question) return told.question;
   if (!answer.ok || !form.dataset.quiet) toast(told.detail ?? `Status ${answer.status}`, answer.ok);
   if (answer.redirected) tell("redirected", { form, address: new URL(answer.url) });
   tell("acted", form);
@@ -99,7 +77,7 @@ async function part(form, body, action) {
   place.setAttribute("aria-busy", "true"); // what still stands there answers an older request
   place.setAttribute("aria-live", "polite");
   try {
-    await fetchPart(post ? path : `${path}?${body}`, place.id, post ? { method: "POST", body } : {});
+    return await fetchPart(post ? path : `${path}?${body}`, place.id, post ? { method: "POST", body } : {});
   } finally {
     place.removeAttribute("aria-busy");
   }

@@ -1,6 +1,7 @@
 // Fetches parts of the page that the server has rendered, and puts into place what is new of them.
 import { tell } from "./bus.js";
 import { merge, mergeChildren, parseBeside } from "./merge.js";
+import { ASK_FIRST } from "./question.js";
 import { toast } from "./toast.js";
 
 export const PATIENCE = 30_000;
@@ -12,10 +13,11 @@ export async function fetchPart(url, place, options = {}) {
   lastRequests.set(place, request);
   const answer = await fetch(url, {
     ...options,
-    headers: { Accept: "text/html", "X-Fragment": "true" },
+    headers: { Accept: "text/html", "X-Fragment": "true", [ASK_FIRST]: "true" },
     signal: AbortSignal.timeout(PATIENCE),
   });
   const text = await answer.text();
+  if (answer.headers.has(ASK_FIRST)) return text;
   if (!answer.ok) {
     toast(sentence(text) ?? `Status ${answer.status}`, false);
     return;

@@ -25,9 +25,6 @@ let events = []; // they are shown with the next sample
 let pendingDeltas = []; // they are shown when a later delta brings the fragments
 let polledSinceConnect = false;
 
-// Whether the page has heard from the cluster since it was loaded.
-export let informed = false;
-
 // Asks for the fragments of this query at once, and from then on.
 export function followInstead(other) {
   query = other;
@@ -93,7 +90,6 @@ function takeDelta(delta) {
 
 // A dashboard that was started with another nodes.json has another page.
 function take(all) {
-  informed = true;
   events = [];
   pendingDeltas = [];
   showFragments(all.fragments);

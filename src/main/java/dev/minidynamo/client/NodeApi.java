@@ -155,6 +155,10 @@ public final class NodeApi {
                 "DELETE", "/admin/hints?target=" + EncodedKey.encode(target), null, Response.class);
     }
 
+    public NodeResult<Response> linkFaults() {
+        return withSecret("GET", "/admin/links", null, Response.class);
+    }
+
     public NodeResult<Response> putLinkFault(LinkRule rule) {
         return withSecret("POST", "/admin/links", rule, Response.class);
     }
@@ -171,11 +175,11 @@ public final class NodeApi {
     }
 
     /** Calls a route below {@code /control/} of a dashboard, which requires its own origin. */
-    public NodeResult<JsonNode> control(String method, String subpath) {
+    <T> NodeResult<T> control(String method, String subpath, @Nullable Object json, Class<T> type) {
         URI url = URI.create(http.url(server.address()));
         Map<String, String> origin =
                 Map.of("Origin", url.getScheme() + "://" + url.getRawAuthority());
-        return call(http.secret(), method, "/control/" + subpath, null, origin, JsonNode.class);
+        return call(http.secret(), method, "/control/" + subpath, json, origin, type);
     }
 
     private <T> NodeResult<T> withSecret(

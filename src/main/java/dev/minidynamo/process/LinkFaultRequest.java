@@ -10,7 +10,7 @@ public record LinkFaultRequest(
      * The longest duration of a fault. It is enough for a demonstration, and a forgotten fault then
      * ends by itself.
      */
-    private static final int MAX_SECONDS = 600;
+    public static final int MAX_SECONDS = 600;
 
     public LinkFaultRequest {
         if (a.equals(b)) {

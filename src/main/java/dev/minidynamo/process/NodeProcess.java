@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -105,9 +106,6 @@ public final class NodeProcess implements NodeProcessControl {
     private int restarts;
     private boolean everUp;
 
-    /** The time at which a pause by the user ends. Every change of the state resets this time. */
-    private long resumeAtMillis = Long.MAX_VALUE;
-
     /** Whether the current process has answered a health check. */
     private boolean answered;
 
@@ -140,7 +138,6 @@ public final class NodeProcess implements NodeProcessControl {
 
     private void enter(ProcessState next, String note, String text) {
         view = viewOf(next, note);
-        resumeAtMillis = Long.MAX_VALUE;
         dependencies.events().accept(new NodeProcessEvent(view.sinceMillis(), id(), next, text));
     }
 
@@ -172,11 +169,11 @@ public final class NodeProcess implements NodeProcessControl {
         if (process != null && hasEnded(process)) {
             onExit(process);
         }
+        requirePossible(action);
         switch (action) {
             case KILL -> {
-                RunningNode current = requireRunning("killed");
                 desiredState = ProcessState.KILLED;
-                kill(current);
+                kill(Objects.requireNonNull(process));
             }
             case RESTART -> {
                 stop();
@@ -184,34 +181,15 @@ public final class NodeProcess implements NodeProcessControl {
                 start();
             }
             case PAUSE -> {
-                RunningNode current = requireRunning("paused");
-                if (!dependencies.starter().canPause()) {
-                    throw new ControlException(
-                            id() + " cannot be paused, because this system has no SIGSTOP.");
-                }
-                signal(current, ProcessState.PAUSED);
-                resumeAtMillis =
-                        System.currentTimeMillis() + dependencies.longestPause().toMillis();
+                signal(Objects.requireNonNull(process), ProcessState.PAUSED);
+                view =
+                        view.resumingAt(
+                                System.currentTimeMillis()
+                                        + dependencies.longestPause().toMillis());
             }
-            case RESUME -> {
-                if (process == null || view.state() != ProcessState.PAUSED) {
-                    throw new ControlException(describeState() + ", not paused.");
-                }
-                signal(process, stateAfterResume());
-            }
+            case RESUME -> signal(Objects.requireNonNull(process), stateAfterResume());
         }
         return view;
-    }
-
-    private String describeState() {
-        return id() + " is " + view.state().word();
-    }
-
-    private RunningNode requireRunning(String verb) {
-        if (process == null) {
-            throw new ControlException(describeState() + ", so it cannot be " + verb + ".");
-        }
-        return process;
     }
 
     /** Pauses or resumes the process with a signal, and waits until the process has reacted. */
@@ -253,7 +231,8 @@ public final class NodeProcess implements NodeProcessControl {
             // it runs again.
             if (!current.isPaused().orElseGet(() -> !isHealthy())) {
                 enter(stateAfterResume(), "", "was resumed");
-            } else if (System.currentTimeMillis() >= resumeAtMillis) {
+            } else if (System.currentTimeMillis()
+                    >= Objects.requireNonNullElse(view.resumesAtMillis(), Long.MAX_VALUE)) {
                 signal(current, stateAfterResume());
             }
         } else if (current.isPaused().orElse(false)) {

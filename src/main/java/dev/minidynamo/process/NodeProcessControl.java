@@ -54,6 +54,11 @@ public interface NodeProcessControl {
     /** Returns the last observed state; never blocks. */
     NodeProcessView view();
 
+    /** Throws the {@link ControlException} with which {@link #act} would refuse an action now. */
+    default void requirePossible(Action action) {
+        view().requirePossible(action);
+    }
+
     /**
      * Carries out an action and waits for its effect; throws {@link ControlException} if it fails.
      */

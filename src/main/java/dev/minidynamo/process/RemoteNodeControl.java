@@ -37,6 +37,9 @@ final class RemoteNodeControl implements NodeProcessControl {
     private final Consumer<NodeProcessEvent> events;
     private volatile NodeProcessView view;
 
+    /** The number of actions that the agent has confirmed. The monitor guards this field. */
+    private long actions;
+
     RemoteNodeControl(
             ClusterConfig.Member member, NodeClient http, Consumer<NodeProcessEvent> events) {
         this.member = member;
@@ -57,22 +60,42 @@ final class RemoteNodeControl implements NodeProcessControl {
 
     @Override
     public void tick() {
-        String problem;
-        try {
-            update(askAgent("GET", "", STATUS_TIMEOUT));
-            return;
-        } catch (ControlException e) {
-            problem = String.valueOf(e.getMessage());
+        long actionsBefore;
+        synchronized (this) {
+            actionsBefore = actions;
         }
-        ProcessState state =
-                http.isHealthy(member.address()) ? ProcessState.UP : ProcessState.UNKNOWN;
-        update(viewWithoutAgent(state, view.sinceMillis(), problem));
+        NodeProcessView observed = observe();
+        synchronized (this) {
+            // An answer from before an action would make it seem that the action has been undone.
+            if (actions == actionsBefore) {
+                update(observed);
+            }
+        }
+    }
+
+    private NodeProcessView observe() {
+        try {
+            return askAgent("GET", "", STATUS_TIMEOUT);
+        } catch (ControlException e) {
+            ProcessState state =
+                    http.isHealthy(member.address()) ? ProcessState.UP : ProcessState.UNKNOWN;
+            return viewWithoutAgent(state, view.sinceMillis(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
+    public void requirePossible(Action action) {
+        askAgent("GET", "", ACTION_TIMEOUT).requirePossible(action);
     }
 
     @Override
     public NodeProcessView act(Action action) {
-        update(askAgent("POST", "/" + action.word(), ACTION_TIMEOUT));
-        return view;
+        NodeProcessView result = askAgent("POST", "/" + action.word(), ACTION_TIMEOUT);
+        synchronized (this) {
+            actions++;
+            update(result);
+        }
+        return result;
     }
 
     private NodeProcessView askAgent(String method, String subpath, Duration timeout) {
@@ -122,7 +145,8 @@ final class RemoteNodeControl implements NodeProcessControl {
                 reported.exitStatus(),
                 reported.restarts(),
                 reported.note(),
-                reported.pausable());
+                reported.pausable(),
+                reported.resumesAtMillis());
     }
 
     private synchronized void update(NodeProcessView next) {

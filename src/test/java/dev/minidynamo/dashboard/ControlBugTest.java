@@ -1,11 +1,9 @@
 package dev.minidynamo.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.gate.DashboardServerConfiguration;
-import dev.minidynamo.process.ProcessState;
-import dev.minidynamo.process.ProcessSupervisor;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,6 +14,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.web.context.request.RequestContextHolder;
 
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -40,14 +39,15 @@ import java.util.function.Function;
 class ControlBugTest {
 
     @LocalServerPort int port;
-    @Autowired ProcessSupervisor supervisor;
+    @Autowired ClusterPoller poller;
 
     @Test
     void aBugIsLoggedAndNotAnsweredAsTheMistakeOfTheUser(CapturedOutput log) throws Exception {
-        await().until(() -> supervisor.views().getFirst().state() == ProcessState.UP);
         AtomicReference<RuntimeException> bug = new AtomicReference<>();
-        supervisor.beforeEnd(_ -> {
-            throw bug.get();
+        poller.onSnapshot(_ -> {
+            if (RequestContextHolder.getRequestAttributes() != null) {
+                throw bug.get();
+            }
         });
         List<Function<String, RuntimeException>> kinds =
                 List.of(NoSuchElementException::new, IllegalArgumentException::new);
@@ -55,16 +55,34 @@ class ControlBugTest {
             for (String accept : List.of("application/json", "text/html")) {
                 bug.set(kind.apply("a bug for " + accept));
 
-                assertThat(statusOfKill(accept)).isEqualTo(500);
+                assertThat(statusOfHeal(accept)).isEqualTo(500);
                 assertThat(log).contains(bug.get().toString());
             }
         }
     }
 
-    private int statusOfKill(String accept) throws Exception {
+    @Test
+    void aFormThatCannotBeParsedIsTheMistakeOfTheUser() throws Exception {
         String origin = "http://127.0.0.1:" + port;
         HttpRequest request =
-                HttpRequest.newBuilder(URI.create(origin + "/control/nodes/n1/kill?confirm=yes"))
+                HttpRequest.newBuilder(URI.create(origin + "/control/split"))
+                        .headers(
+                                "Origin",
+                                origin,
+                                "Content-Type",
+                                "application/x-www-form-urlencoded")
+                        .POST(HttpRequest.BodyPublishers.ofString("wait=%zz"))
+                        .build();
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            assertThat(http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode())
+                    .isEqualTo(400);
+        }
+    }
+
+    private int statusOfHeal(String accept) throws Exception {
+        String origin = "http://127.0.0.1:" + port;
+        HttpRequest request =
+                HttpRequest.newBuilder(URI.create(origin + "/control/heal"))
                         .headers("Origin", origin, "Accept", accept)
                         .POST(HttpRequest.BodyPublishers.noBody())
                         .build();

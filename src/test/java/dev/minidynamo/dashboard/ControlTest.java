@@ -11,6 +11,9 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.redirectedUrl;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
+import dev.minidynamo.api.FaultList;
+import dev.minidynamo.api.JsonMapping;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,8 +96,8 @@ class ControlTest extends AbstractDashboardTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "split|seconds|wait",
-                "links?a=n1&b=n2|delay|a, b, kind, delayMillis, lossPercent, seconds",
+                "split|sides|nodes, seconds, wait",
+                "links?a=n1&b=n2|delay|a, b, kind, delayMillis, lossPercent, seconds, wait",
                 "nodes/n1/snapshot|force|no fields"
             })
     void anUnknownFieldIsRefusedAndChangesNothing(String path, String field, String known)
@@ -143,7 +146,13 @@ class ControlTest extends AbstractDashboardTest {
         "nodes/.x/remove, 400",
         "nodes?id=.x, 400",
         "nodes/n1/remove?dead=perhaps, 400",
-        "heal?wait=perhaps, 400"
+        "heal?wait=perhaps, 400",
+        "scenarios/handoff?wait=no, 400",
+        "links?a=n1&b=, 400",
+        "split?nodes=, 400",
+        "split?nodes=n1&nodes=n2&nodes=n3, 400",
+        "split?nodes=n9, 404",
+        "split?seconds=601, 400"
     })
     void anInvalidIdOrSwitchIsRefused(String path, int status) throws Exception {
         mvc.perform(post("/control/" + path).with(OWN)).andExpect(status().is(status));
@@ -214,7 +223,7 @@ class ControlTest extends AbstractDashboardTest {
     @CsvSource({
         "'', is cut for 30 s",
         "'&lossPercent=10', is slowed by 0 ms and loses 10 % of its messages for 30 s",
-        "'&delayMillis=50&seconds=5', is slowed by 50 ms and loses 0 % of its messages for 5 s"
+        "'&delayMillis=50&seconds=5', is slowed by 50 ms for 5 s"
     })
     void aDelayOrALossSlowsTheLinkInsteadOfCuttingIt(String fields, String words) throws Exception {
         mvc.perform(post("/control/links?a=n1&b=n2" + fields).with(OWN))
@@ -261,19 +270,19 @@ class ControlTest extends AbstractDashboardTest {
         try {
             for (String path :
                     List.of(
-                            "/control/nodes/n1/restart",
-                            "/control/nodes/n2/kill",
                             "/control/split",
+                            "/control/split?nodes=n2",
                             "/control/links?a=n2&b=n1&kind=cut&seconds=7")) {
                 String page = body(form(path));
                 assertThat(page).contains("This stops all writes").contains("rel=\"icon\"");
                 mvc.perform(form(path).param("confirm", "yes")).andExpect(status().isFound());
             }
+            mvc.perform(form("/control/split?nodes=n3")).andExpect(status().isFound());
             mvc.perform(form("/control/links?a=n2&b=n1&delayMillis=1"))
                     .andExpect(status().isFound());
             assertThat(body(form("/control/links?a=n2&b=n1&seconds=7")))
                     .contains("name=\"seconds\" value=\"7\"")
-                    .contains("Cut n2 and n1");
+                    .contains("Cut the link between n2 and n1");
         } finally {
             n3.links = Map.of();
         }
@@ -333,33 +342,79 @@ class ControlTest extends AbstractDashboardTest {
         String run = "/control/scenarios/cold-keys";
         mvc.perform(form(run).param("wait", "true").param("from", "big-screen"))
                 .andExpect(redirectedUrl("../../big-screen?scenario=cold-keys"));
-        for (String control :
-                List.of(
-                        "heal",
-                        "split",
-                        "links?a=n1&b=n2",
-                        "nodes",
-                        "nodes/n1/kill",
-                        "nodes/n1/pause",
-                        "nodes/n1/resume",
-                        "nodes/n1/restart",
-                        "nodes/n1/remove")) {
+        for (String control : List.of("heal", "split", "links?a=n1&b=n2")) {
             assertThat(body(form("/control/" + control)))
                     .contains("This ends the scenario", "Cold keys");
-            mvc.perform(post("/control/" + control).header("X-Ask-First", "true").with(OWN))
-                    .andExpect(jsonPath("$.question.title").value("This ends the scenario"));
+            assertThat(body(post("/control/" + control).header("X-Ask-First", "true").with(OWN)))
+                    .startsWith("<dialog")
+                    .contains("This ends the scenario");
         }
-        mvc.perform(post("/control/nodes/n9/kill").with(OWN)).andExpect(status().isNotFound());
-        mvc.perform(get(run)).andExpect(jsonPath("$.state").value("running"));
 
-        // These nodes have no agent that could kill them.
-        mvc.perform(post("/control/nodes/n1/kill").with(OWN)).andExpect(status().isConflict());
+        // These nodes have no agent that could control or start a process.
+        for (String refused :
+                List.of(
+                        "nodes/n9/kill",
+                        "nodes/n1/kill",
+                        "nodes/n1/resume",
+                        "nodes",
+                        "nodes?id=n1",
+                        "nodes/n9/remove",
+                        "split?nodes=n9",
+                        "links?a=n1&b=n1")) {
+            mvc.perform(post("/control/" + refused).with(OWN))
+                    .andExpect(status().is4xxClientError());
+            mvc.perform(get(run)).andExpect(jsonPath("$.state").value("running"));
+        }
 
+        mvc.perform(post("/control/split").with(OWN)).andExpect(status().isOk());
         mvc.perform(get(run)).andExpect(jsonPath("$.state").value("aborted"));
         assertThat(body(get("/?scenario=cold-keys")))
                 .contains(
-                        "Stopped: you tried to kill n1.",
+                        "Stopped: you split the network.",
                         "formaction=\"control/scenarios/cold-keys\"");
+    }
+
+    @Test
+    void aSplitSeparatesTheChosenNodes() throws Exception {
+        for (MockHttpServletRequestBuilder request :
+                List.of(
+                        post("/control/split?nodes=n3,n1"),
+                        post("/control/split?nodes=n3&nodes=n1"),
+                        post("/control/split")
+                                .contentType(MediaType.APPLICATION_JSON)
+                                .content("{\"nodes\":[\"n3\",\"n1\"]}"))) {
+            assertThat(body(request.with(OWN))).contains("n3 and n1 on one side, n2 on the other.");
+        }
+    }
+
+    @Test
+    void aWaitEndsAsSoonAsItsCutHasEnded() throws Exception {
+        // These nodes never consider each other down.
+        mvc.perform(post("/control/links?a=n1&b=n2&seconds=1&wait=true").with(OWN))
+                .andExpect(status().isConflict())
+                .andExpect(
+                        jsonPath("$.detail")
+                                .value(
+                                        "The action was carried out, but the cut between n1 and n2"
+                                                + " ended before the nodes had noticed it."));
+    }
+
+    @Test
+    void theFaultsThatTheNodesReportAreListed() throws Exception {
+        FakeNode n3 = nodes.all().getLast();
+        n3.links = Map.of("n1", Map.of("delayMillis", 300, "leftMillis", 20_000));
+        try {
+            await().untilAsserted(() ->
+                    assertThat(
+                                    JsonMapping.MAPPER
+                                            .readValue(
+                                                    body(get("/control/faults")), FaultList.class)
+                                            .links())
+                            .containsExactly(
+                                    new FaultList.Link("n3", "n1", false, 300, 0, 20_000)));
+        } finally {
+            n3.links = Map.of();
+        }
     }
 
     @Test

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
 import java.util.List;
@@ -49,9 +50,6 @@ class FilledKeyTest extends AbstractDashboardTest {
             throws Exception {
         Queue<String> requests = nodes.all().getFirst().asked;
         requests.clear();
-        assertThat(body(request("/parts/question", fields)).contains("<dialog")).isEqualTo(asks);
-        assertThat(requests).isEmpty();
-
         for (String console : List.of("/console", "/big-screen")) {
             String page =
                     mvc.perform(request(console, fields))
@@ -59,7 +57,16 @@ class FilledKeyTest extends AbstractDashboardTest {
                             .getResponse()
                             .getContentAsString();
 
-            assertThat(page.contains("id=\"question-title\"")).as(console).isEqualTo(asks);
+            assertThat(page.contains("id=\"confirm-title\"")).as(console).isEqualTo(asks);
+            assertThat(requests).as(console).hasSize(asks ? 0 : 1);
+            requests.clear();
+
+            MockHttpServletResponse forScript =
+                    mvc.perform(request(console, fields).header("X-Ask-First", "true"))
+                            .andReturn()
+                            .getResponse();
+            assertThat(forScript.containsHeader("X-Ask-First")).as(console).isEqualTo(asks);
+            assertThat(forScript.getContentAsString().startsWith("<dialog")).isEqualTo(asks);
             assertThat(requests).as(console).hasSize(asks ? 0 : 1);
             requests.clear();
         }

@@ -17,10 +17,13 @@ import com.github.tomakehurst.wiremock.client.WireMock;
 import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 
 import dev.minidynamo.ExternalProgram;
+import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.EventTimeline;
+import dev.minidynamo.dashboard.cluster.SampleReports;
 import dev.minidynamo.dashboard.control.ControlService;
+import dev.minidynamo.dashboard.control.LinkChange;
 import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.dashboard.live.TrafficGenerator;
 import dev.minidynamo.process.NodeProcessControl.Action;
@@ -92,7 +95,14 @@ class RemoteControlTest {
         return new ClusterConfig("c", members, 1, 1, 1, 1);
     }
 
+    private static LinkChange only(LinkFaultRequest cut) {
+        return new LinkChange(LinkChange.Kind.CUT, List.of(cut));
+    }
+
     private ControlService control(ProcessSupervisor supervisor) {
+        String status =
+                JsonMapping.MAPPER.writeValueAsString(SampleReports.with(Map.of("node", "n1")));
+        server.stubFor(WireMock.get("/debug/status").willReturn(WireMock.okJson(status)));
         ClusterPoller poller = new ClusterPoller(cluster(), supervisor, HTTP);
         EventTimeline timeline = new EventTimeline(supervisor);
         EventStreamHub hub =
@@ -192,9 +202,10 @@ class RemoteControlTest {
 
     @Test
     void aCutLinkIsARuleAtBothEndsAndCountsIfOneEndTookIt() {
+        server.stubFor(WireMock.get("/admin/links").willReturn(WireMock.okJson("{}")));
         server.stubFor(post("/admin/links").willReturn(aResponse().withStatus(204)));
 
-        control().injectLinkFault(new LinkFaultRequest(N1, N2, true, 0, 0, 30));
+        control().changeLinks(only(new LinkFaultRequest(N1, N2, true, 0, 0, 30)));
 
         server.verify(
                 postRequestedFor(urlEqualTo("/admin/links"))
@@ -238,7 +249,7 @@ class RemoteControlTest {
     void aNodeWithoutFaultInjectionSaysSo() {
         server.stubFor(post("/admin/links").willReturn(aResponse().withStatus(404)));
         assertThatThrownBy(() ->
-                        control().injectLinkFault(new LinkFaultRequest(N1, N2, true, 0, 0, 30)))
+                        control().changeLinks(only(new LinkFaultRequest(N1, N2, true, 0, 0, 30))))
                 .hasMessage(
                         "n1 was started without fault injection. n2 did not answer (connection"
                                 + " refused).");
@@ -254,7 +265,7 @@ class RemoteControlTest {
                 .hasMessage("a and b must be two different nodes.");
         NodeId n9 = new NodeId("n9");
         assertThatThrownBy(() ->
-                        control().injectLinkFault(new LinkFaultRequest(N1, n9, true, 0, 0, 5)))
+                        control().changeLinks(only(new LinkFaultRequest(N1, n9, true, 0, 0, 5))))
                 .isInstanceOf(ControlException.class)
                 .hasMessage("There is no node n9.");
     }

@@ -1,6 +1,6 @@
 package dev.minidynamo.cli.commands;
 
-import dev.minidynamo.api.EncodedKey;
+import dev.minidynamo.api.ControlRequests;
 import dev.minidynamo.api.MembersReport;
 import dev.minidynamo.api.RingReport;
 import dev.minidynamo.client.NodeApi;
@@ -138,10 +138,10 @@ final class AddNodeCommand extends AbstractRingCommand {
     }
 
     private ServerAnswer startOnDashboard() {
-        String field = id.isEmpty() ? "" : "?id=" + EncodedKey.encode(id);
+        var request = new ControlRequests.NewNodes(id.isEmpty() ? null : id, null);
         try {
             return new CommandClient(List.of(dashboard), START_TIMEOUT, secret.token())
-                    .askDashboard("POST", "nodes" + field)
+                    .askDashboard(control -> control.addNodes(request))
                     .answer();
         } catch (CommandException unreachable) {
             String sentence = unreachable.sentence();

@@ -1,6 +1,7 @@
 package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.client.ClientException;
+import dev.minidynamo.client.ControlApi;
 import dev.minidynamo.client.Failover;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.NodeApi;
@@ -116,9 +117,9 @@ final class CommandClient {
     }
 
     /** Calls a route below {@code /control/} of the dashboard. */
-    Answered<JsonNode> askDashboard(String method, String subpath) {
+    <T> Answered<T> askDashboard(Function<ControlApi, NodeResult<T>> request) {
         return askInTurn(
-                dashboard -> dashboard.control(method, subpath),
+                dashboard -> request.apply(new ControlApi(dashboard)),
                 CommandClient::whyNoDashboard,
                 "the dashboard did not answer",
                 DASHBOARD_ADVICE);

@@ -23,12 +23,16 @@ import dev.minidynamo.dashboard.live.QuorumTableFragment;
 import dev.minidynamo.dashboard.live.RingFragments;
 import dev.minidynamo.dashboard.live.TrafficChoice;
 import dev.minidynamo.dashboard.live.TrafficView;
+import dev.minidynamo.dashboard.question.QuestionDialog;
 import dev.minidynamo.dashboard.scenario.ScenarioExchange;
 import dev.minidynamo.dashboard.scenario.ScenarioPanel;
 import dev.minidynamo.dashboard.scenario.ScenarioService;
 import dev.minidynamo.dashboard.scenario.ScenarioStory;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
+
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -303,12 +307,17 @@ public class BigScreenController {
             ConsoleFields.Confirmation confirmation,
             Layout layout,
             @RequestParam Map<String, String> sent,
-            Model model) {
+            Model model,
+            HttpServletRequest servletRequest,
+            HttpServletResponse response) {
         ConsoleFields fields = new ConsoleFields(target, entry, kept, condition, confirmation);
         ConsoleQuestion question = ConsoleQuestion.about(fields, poller.snapshot());
         if (question != null) {
-            return new ModelAndView(
-                    render(fields, layout, model), Map.of("question", question, "sent", sent));
+            return QuestionDialog.isAcceptedBy(servletRequest)
+                    ? QuestionDialog.render(question.toQuestion(), response)
+                    : new ModelAndView(
+                            render(fields, layout, model),
+                            Map.of("question", question.toQuestion(), "sent", sent));
         }
         ConsoleForm request = fields.request(poller.snapshot());
         if (!OPERATIONS.contains(request.operation())) {

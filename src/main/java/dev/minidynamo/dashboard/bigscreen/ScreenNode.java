@@ -19,8 +19,7 @@ public record ScreenNode(
     /**
      * A button; {@code action} is the last segment of its URL, and {@code style} is its CSS class.
      */
-    public record Button(
-            String action, String label, String style, boolean enabled, boolean stopsWrites) {}
+    public record Button(String action, String label, String style, boolean enabled) {}
 
     static List<List<ScreenNode>> sides(
             BigScreen screen, ClusterView cluster, ClusterConfig atStart) {
@@ -36,16 +35,11 @@ public record ScreenNode(
         Button main =
                 switch (head.condition()) {
                     case "down", "unknown" ->
-                            new Button(
-                                    "restart",
-                                    "Restart",
-                                    "primary",
-                                    can.restart(),
-                                    can.stopsWrites());
-                    case "paused" -> new Button("resume", "Resume", "primary", can.resume(), false);
-                    default -> new Button("kill", "Kill", "kill", can.kill(), can.stopsWrites());
+                            new Button("restart", "Restart", "primary", can.restart());
+                    case "paused" -> new Button("resume", "Resume", "primary", can.resume());
+                    default -> new Button("kill", "Kill", "kill", can.kill());
                 };
-        Button pause = new Button("pause", "Pause", "pause", can.pause(), can.stopsWrites());
+        Button pause = new Button("pause", "Pause", "pause", can.pause());
         return new ScreenNode(
                 card,
                 head,

@@ -192,16 +192,6 @@ public record ClusterSnapshot(
         return new NodeWarnings(this);
     }
 
-    /** Returns the cuts that separate the first half of the members from the others. */
-    public List<Link> split() {
-        List<String> ids = members().map(NodeSnapshot::id).toList();
-        List<String> others = ids.subList(ids.size() / 2, ids.size());
-        return ids.stream()
-                .limit(ids.size() / 2)
-                .flatMap(a -> others.stream().map(b -> Link.cut(a, b)))
-                .toList();
-    }
-
     /**
      * Returns the nodes that can answer requests about the whole cluster, such as for a list of all
      * keys. These are the healthy nodes, because a node that is cut off knows only its own data. If

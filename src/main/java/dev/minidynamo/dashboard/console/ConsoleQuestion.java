@@ -2,6 +2,7 @@ package dev.minidynamo.dashboard.console;
 
 import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.question.Question;
 import dev.minidynamo.store.model.Key;
 
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,18 @@ public record ConsoleQuestion(EncodedKey key, boolean deletes) {
         } catch (IllegalArgumentException invalid) {
             return null; // the console refuses the request, and says why
         }
+    }
+
+    public Question toQuestion() {
+        String reason = "The page has filled in this key for you. ";
+        return deletes
+                ? new Question(
+                        "Delete", key.visible(), reason + "A delete cannot be undone.", "Delete")
+                : new Question(
+                        "Replace the value of",
+                        key.visible(),
+                        reason + "Any value that it has now will be lost.",
+                        "Replace");
     }
 
     /**

@@ -19,8 +19,7 @@ public record HealthView(
         String announcement,
         String nodesFile,
         String faults,
-        boolean canSplit,
-        boolean splitStopsWrites) {
+        boolean canSplit) {
 
     static HealthView of(ClusterSnapshot snapshot) {
         ClusterHealthFacts facts = new ClusterHealthFacts(snapshot);
@@ -34,7 +33,6 @@ public record HealthView(
                 facts.announcement(),
                 facts.nodesFileDifference(),
                 faults == 0 ? "" : String.valueOf(faults),
-                snapshot.nodes().size() > 1,
-                snapshot.availability().losesWritesWith(snapshot.split()));
+                snapshot.nodes().size() > 1);
     }
 }

@@ -4,23 +4,17 @@ import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 
-import java.util.List;
-
 /**
  * The link between two nodes.
  *
  * @param state "ok", "cut" or "slow"
  * @param fault describes its fault; empty if it has none
- * @param stopsWrites whether no write would succeed if it were cut
  */
-public record LinkView(
-        RingGeometry.Node a, RingGeometry.Node b, String state, String fault, boolean stopsWrites) {
+public record LinkView(RingGeometry.Node a, RingGeometry.Node b, String state, String fault) {
 
     static LinkView of(ClusterSnapshot snapshot, RingGeometry.Line line) {
         String a = line.a().id();
         String b = line.b().id();
-        boolean stopsWrites =
-                snapshot.availability().losesWritesWith(List.of(ClusterSnapshot.Link.cut(a, b)));
         for (ClusterSnapshot.Link link : snapshot.links()) {
             if (link.joins(a, b)) {
                 NodeReport.Link fault = link.fault();
@@ -33,11 +27,10 @@ public record LinkView(
                         line.a(),
                         line.b(),
                         fault.drop() ? "cut" : "slow",
-                        (fault.drop() ? "cut" : slow) + end,
-                        stopsWrites);
+                        (fault.drop() ? "cut" : slow) + end);
             }
         }
-        return new LinkView(line.a(), line.b(), "ok", "", stopsWrites);
+        return new LinkView(line.a(), line.b(), "ok", "");
     }
 
     /** Returns its line as an SVG path. */

@@ -38,18 +38,9 @@ public record NodeHead(
         String awaited,
         Controls controls) {
 
-    /**
-     * Which buttons are enabled.
-     *
-     * @param stopsWrites whether no write would succeed without this node
-     */
+    /** Which buttons are enabled. */
     public record Controls(
-            boolean kill,
-            boolean pause,
-            boolean resume,
-            boolean restart,
-            boolean remove,
-            boolean stopsWrites) {
+            boolean kill, boolean pause, boolean resume, boolean restart, boolean remove) {
 
         static Controls of(ClusterSnapshot snapshot, NodeSnapshot node, boolean busy) {
             ProcessState state = node.view().state();
@@ -59,8 +50,7 @@ public record NodeHead(
                     controllable && node.view().pausable() && state == ProcessState.UP,
                     controllable && state == ProcessState.PAUSED,
                     controllable && state != ProcessState.STARTING,
-                    !busy && snapshot.ring().members().staying().contains(node.view().id()),
-                    snapshot.availability().losesWritesWithout(node.id()));
+                    !busy && snapshot.ring().members().staying().contains(node.view().id()));
         }
     }
 

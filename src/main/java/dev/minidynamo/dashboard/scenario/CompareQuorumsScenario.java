@@ -1,6 +1,5 @@
 package dev.minidynamo.dashboard.scenario;
 
-import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.api.QuorumTable;
 import dev.minidynamo.api.QuorumTable.Row;
 import dev.minidynamo.api.QuorumTable.State;
@@ -11,7 +10,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
@@ -113,7 +111,7 @@ final class CompareQuorumsScenario implements Scenario.Script {
 
     private void measureDead() throws InterruptedException {
         operations.kill(victim);
-        awaitNoticed(false);
+        cluster.awaitKillNoticed(victim);
         var _ = measure("dead", victim + " is dead", others, _ -> others.size());
     }
 
@@ -124,7 +122,7 @@ final class CompareQuorumsScenario implements Scenario.Script {
 
     private void measureSplit() throws InterruptedException {
         cluster.cutOff(victim);
-        awaitNoticed(true);
+        cluster.awaitCutOffNoticed(victim);
         var _ =
                 measure(
                         "split",
@@ -140,27 +138,6 @@ final class CompareQuorumsScenario implements Scenario.Script {
 
     private Row rowOf(int state, int setting) {
         return states.get(state).rows().get(setting);
-    }
-
-    /**
-     * Waits until the nodes have noticed the fault. Until then, a request that fails takes its
-     * whole timeout.
-     */
-    private void awaitNoticed(boolean byVictimToo) throws InterruptedException {
-        cluster.await(
-                "the nodes to notice the fault",
-                () -> {
-                    Map<String, NodeReport> reports = cluster.reports();
-                    return others.stream()
-                            .allMatch(node ->
-                                    suspects(reports, node, victim)
-                                            && (!byVictimToo || suspects(reports, victim, node)));
-                });
-    }
-
-    private static boolean suspects(Map<String, NodeReport> reports, String node, String peer) {
-        NodeReport report = reports.get(node);
-        return report != null && report.suspects(peer);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.minidynamo.dashboard.scenario;
 
+import dev.minidynamo.dashboard.control.LinkChange;
 import dev.minidynamo.process.NodeProcessControl;
 
 /**
@@ -19,6 +20,14 @@ public record Intervention(String action, String pastAction) {
             case RESTART -> new Intervention("restart " + node, "restarted " + node);
             case PAUSE -> new Intervention("pause " + node, "paused " + node);
             case RESUME -> new Intervention("resume " + node, "resumed " + node);
+        };
+    }
+
+    public static Intervention of(LinkChange change) {
+        return switch (change.kind()) {
+            case CUT -> new Intervention("cut " + change.links(), "cut " + change.links());
+            case SLOW -> new Intervention("slow " + change.links(), "slowed " + change.links());
+            case SPLIT -> new Intervention("split the network", "split the network");
         };
     }
 

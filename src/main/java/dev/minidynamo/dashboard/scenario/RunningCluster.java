@@ -1,6 +1,7 @@
 package dev.minidynamo.dashboard.scenario;
 
 import dev.minidynamo.api.AntiEntropyCommand;
+import dev.minidynamo.api.ControlRequests;
 import dev.minidynamo.api.HintCommand;
 import dev.minidynamo.api.KeyReplicasReport;
 import dev.minidynamo.api.NodeReport;
@@ -17,8 +18,9 @@ import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeStart;
 import dev.minidynamo.dashboard.console.ExplainedRequest;
 import dev.minidynamo.dashboard.control.ControlService;
+import dev.minidynamo.dashboard.control.FaultWaiter;
+import dev.minidynamo.dashboard.control.LinkChange;
 import dev.minidynamo.process.ControlException;
-import dev.minidynamo.process.LinkFaultRequest;
 import dev.minidynamo.process.NodeProcessControl;
 import dev.minidynamo.process.ProcessSupervisor;
 import dev.minidynamo.store.model.NodeId;
@@ -62,12 +64,13 @@ final class RunningCluster implements ScenarioCluster {
     private final ProcessSupervisor supervisor;
     private final ScenarioClient client;
     private final ControlService control;
+    private final FaultWaiter waiter;
     private final AddedNodeFile addedNodeFile;
 
     /** The temporary settings of this scenario: the request that every node gets, by its kind. */
     private final Map<Class<?>, Function<NodeApi, NodeResult<?>>> settings = new LinkedHashMap<>();
 
-    private final List<LinkFaultRequest> cuts = new ArrayList<>();
+    private final List<LinkChange> cuts = new ArrayList<>();
     private String addedNode = "";
 
     /**
@@ -81,11 +84,13 @@ final class RunningCluster implements ScenarioCluster {
             ProcessSupervisor supervisor,
             NodeClient http,
             ControlService control,
+            FaultWaiter waiter,
             AddedNodeFile addedNodeFile) {
         this.poller = poller;
         this.supervisor = supervisor;
         this.client = new ScenarioClient(supervisor, http);
         this.control = control;
+        this.waiter = waiter;
         this.addedNodeFile = addedNodeFile;
     }
 
@@ -193,7 +198,7 @@ final class RunningCluster implements ScenarioCluster {
     @Override
     public void renewFaults() throws InterruptedException {
         resendSettings();
-        cuts.forEach(control::renewLinkFault);
+        cuts.forEach(control::renew);
     }
 
     @Override
@@ -210,6 +215,7 @@ final class RunningCluster implements ScenarioCluster {
     @Override
     public void heal(Consumer<String> evidence) throws InterruptedException {
         settings.clear();
+        cuts.clear();
         List<String> _ = control.endFaults();
         await("every node to be up", () -> nodes().stream().allMatch(this::isUp));
         retry(control::endFaults);
@@ -316,13 +322,24 @@ final class RunningCluster implements ScenarioCluster {
 
     @Override
     public void cutOff(String node) {
-        for (String other : nodes()) {
-            if (!other.equals(node)) {
-                LinkFaultRequest cut = LinkFaultRequest.cut(node, other);
-                control.injectLinkFault(cut);
-                cuts.add(cut);
-            }
-        }
+        LinkChange split = splitOf(node);
+        String _ = control.changeLinks(split);
+        cuts.add(split);
+    }
+
+    private LinkChange splitOf(String node) {
+        return control.planSplit(new ControlRequests.Split(List.of(node), null, false));
+    }
+
+    @Override
+    public void awaitKillNoticed(String node) {
+        poller.look(); // an older snapshot would show a node that runs
+        waiter.awaitNoticed(node, NodeProcessControl.Action.KILL);
+    }
+
+    @Override
+    public void awaitCutOffNoticed(String node) {
+        waiter.awaitNoticed(splitOf(node));
     }
 
     @Override

@@ -53,10 +53,7 @@ interface ScenarioCluster {
     /** Makes a node write a snapshot, and waits for it. */
     void takeSnapshot(String node);
 
-    /**
-     * Returns what each node has loaded at its start. Nodes of the oldest releases do not report
-     * it.
-     */
+    /** Returns what each node has loaded at its start, if it has found data. */
     Map<String, NodeStart> starts();
 
     /** Returns the name that {@link #join} would use; nothing if the dashboard cannot add nodes. */
@@ -96,6 +93,15 @@ interface ScenarioCluster {
 
     /** Cuts all links of a node. */
     void cutOff(String node);
+
+    /**
+     * Waits until the other nodes consider a killed node down. Until then, a request that fails
+     * takes its whole timeout.
+     */
+    void awaitKillNoticed(String node);
+
+    /** Waits until a node that is cut off and the other nodes consider each other down. */
+    void awaitCutOffNoticed(String node);
 
     void clearLinkFaults() throws InterruptedException;
 

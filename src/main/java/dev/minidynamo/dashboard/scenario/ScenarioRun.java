@@ -1,21 +1,20 @@
 package dev.minidynamo.dashboard.scenario;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonValue;
 
 import dev.minidynamo.api.QuorumTable;
+import dev.minidynamo.api.ScenarioRunReport;
+import dev.minidynamo.api.ScenarioRunReport.State;
 import dev.minidynamo.store.model.Key;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * A run of a scenario at one moment, which is also its report in JSON. {@link ScenarioRunner}
- * creates it, and {@link ScenarioStory} turns it into what the pages show.
+ * A run of a scenario at one moment. {@link ScenarioRunner} creates it, and {@link ScenarioStory}
+ * turns it into what the pages show.
  *
  * @param steps the steps that have begun
  * @param table null unless the scenario compares quorums
@@ -32,26 +31,14 @@ public record ScenarioRun(
         long startedMillis,
         long tookMillis,
         List<Step> steps,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable QuorumTable table,
-        @JsonIgnore Phase phase,
-        @JsonIgnore List<String> notBegun,
-        @JsonIgnore String ending,
-        @JsonIgnore List<Key> keys,
-        @JsonIgnore List<ScenarioExchange> exchanges,
-        @JsonIgnore ScenarioDisplay display)
+        @Nullable QuorumTable table,
+        Phase phase,
+        List<String> notBegun,
+        String ending,
+        List<Key> keys,
+        List<ScenarioExchange> exchanges,
+        ScenarioDisplay display)
         implements ScenarioReport {
-
-    /** The states of a run and of a step. Their names are part of the released JSON. */
-    public enum State {
-        RUNNING,
-        PASSED,
-        FAILED,
-        ABORTED;
-
-        String word() {
-            return name().toLowerCase(Locale.ROOT);
-        }
-    }
 
     public enum Phase {
         /** A step of the script is running. */
@@ -97,10 +84,10 @@ public record ScenarioRun(
             long tookMillis,
             State state,
             List<String> evidence,
-            @JsonIgnore Role role,
-            @JsonIgnore boolean shown,
-            @JsonIgnore String watch,
-            @JsonIgnore String progress) {
+            Role role,
+            boolean shown,
+            String watch,
+            String progress) {
 
         static Step begun(ScenarioStep planned, Role role, boolean shown, long nowMillis) {
             return new Step(
@@ -147,23 +134,45 @@ public record ScenarioRun(
     }
 
     /** Returns running, passed, failed or aborted. */
-    @JsonProperty
     public String state() {
         return phase.state.word();
     }
 
-    @JsonProperty
     public boolean waiting() {
         return phase == Phase.WAITING;
     }
 
     /** Returns null until the run has ended, because the healing can still fail. */
-    @JsonProperty
     public @Nullable String verdict() {
         return running() ? null : ending;
     }
 
     boolean running() {
         return phase.state == State.RUNNING;
+    }
+
+    /** Returns the part of the run that programs get as JSON. */
+    @JsonValue
+    public ScenarioRunReport report() {
+        return new ScenarioRunReport(
+                scenario,
+                title,
+                proves,
+                promises,
+                startedMillis,
+                tookMillis,
+                steps.stream()
+                        .map(step ->
+                                new ScenarioRunReport.Step(
+                                        step.title,
+                                        step.startedMillis,
+                                        step.tookMillis,
+                                        step.state,
+                                        step.evidence))
+                        .toList(),
+                table,
+                state(),
+                waiting(),
+                verdict());
     }
 }

@@ -1,10 +1,10 @@
 package dev.minidynamo.dashboard.scenario;
 
 import dev.minidynamo.api.QuorumTable;
+import dev.minidynamo.api.ScenarioRunReport.State;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.scenario.ScenarioRun.Phase;
 import dev.minidynamo.dashboard.scenario.ScenarioRun.Role;
-import dev.minidynamo.dashboard.scenario.ScenarioRun.State;
 import dev.minidynamo.dashboard.scenario.ScenarioRun.Step;
 import dev.minidynamo.process.ControlException;
 import dev.minidynamo.process.NodeProcessView;

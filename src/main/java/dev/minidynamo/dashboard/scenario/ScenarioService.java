@@ -2,9 +2,11 @@ package dev.minidynamo.dashboard.scenario;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 
+import dev.minidynamo.api.ScenarioSummary;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.control.ControlService;
+import dev.minidynamo.dashboard.control.FaultWaiter;
 import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.process.ControlException;
 import dev.minidynamo.process.ProcessSupervisor;
@@ -41,12 +43,13 @@ public final class ScenarioService {
             ProcessSupervisor supervisor,
             NodeClient http,
             ControlService control,
+            FaultWaiter waiter,
             EventStreamHub hub,
             AddedNodeFile addedNode) {
         this(
                 ScenarioCatalog.ALL,
                 addedNode,
-                () -> new RunningCluster(poller, supervisor, http, control, addedNode),
+                () -> new RunningCluster(poller, supervisor, http, control, waiter, addedNode),
                 // Pages get the step together with its effect on the nodes.
                 _ -> poller.pollSoon());
         poller.onSnapshot(_ -> forgetAddedNodeIfGone(supervisor));
@@ -67,6 +70,12 @@ public final class ScenarioService {
     public synchronized List<Entry> all() {
         return scenarios.stream()
                 .map(scenario -> new Entry(scenario, lastRun(scenario.name())))
+                .toList();
+    }
+
+    public List<ScenarioSummary> summaries() {
+        return scenarios.stream()
+                .map(one -> new ScenarioSummary(one.name(), one.title(), one.proves()))
                 .toList();
     }
 

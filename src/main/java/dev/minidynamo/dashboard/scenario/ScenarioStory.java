@@ -1,9 +1,9 @@
 package dev.minidynamo.dashboard.scenario;
 
 import dev.minidynamo.api.QuorumTable;
+import dev.minidynamo.api.ScenarioRunReport.State;
 import dev.minidynamo.dashboard.scenario.ScenarioRun.Phase;
 import dev.minidynamo.dashboard.scenario.ScenarioRun.Role;
-import dev.minidynamo.dashboard.scenario.ScenarioRun.State;
 import dev.minidynamo.dashboard.scenario.ScenarioRun.Step;
 import dev.minidynamo.store.model.Key;
 

@@ -98,9 +98,18 @@ class CommandLineTest extends CommandLineFixture {
                 "put k v --ttl=soon|ttl is \"soon\"; it must be a number of seconds, or a duration"
                         + " such as 1500ms, 1m30s or PT1M30S.",
                 "fault kill|fault kill needs a node, as in: fault kill n2.",
-                "fault split n3|fault split applies to the whole cluster; leave out \"n3\".",
+                "fault heal n3|fault heal applies to the whole cluster; leave out \"n3\".",
+                "fault kill n1 n2|fault kill needs exactly one node, as in: fault kill n2.",
+                "fault cut n1|fault cut needs two nodes, as in: fault cut n1 n2.",
+                "fault slow n3|fault slow needs one or two nodes and a delay, as in: fault slow n3"
+                        + " 300ms.",
+                "fault slow n3 300|the delay is \"300\"; it must be a duration from 1ms to 60s,"
+                        + " such as 300ms.",
+                "fault slow n3 2m|the delay is \"2m\"; it must be a duration from 1ms to 60s, such"
+                        + " as 300ms.",
+                "fault pause n3 --seconds=5|--seconds applies only to fault slow, cut and split.",
                 "fault crash n1|the action is \"crash\"; it must be one of kill, restart, pause,"
-                        + " resume, split, heal.",
+                        + " resume, slow, cut, split, heal.",
                 "simulate --port=70000|port is \"70000\"; it must be a whole number from 1 to"
                         + " 65535.",
                 "bench --r=0|r is \"0\"; it must be a whole number from 1.",

@@ -2,6 +2,7 @@ package dev.minidynamo.dashboard.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.api.ControlRequests;
 import dev.minidynamo.client.QuorumChoice;
 
 import org.junit.jupiter.api.Test;
@@ -10,9 +11,9 @@ class ControlFormsTest {
 
     @Test
     void theTrafficGetsTheChosenQuorumAndAnEmptyFieldChoosesTheDefault() {
-        assertThat(new ControlForms.Traffic("true", "1", "3", "strict").quorum(3))
+        assertThat(ControlForms.quorum(new ControlRequests.Traffic(true, 1, 3, "strict"), 3))
                 .isEqualTo(new QuorumChoice(1, 3, "strict"));
-        assertThat(new ControlForms.Traffic("true", "", null, "").quorum(3))
+        assertThat(ControlForms.quorum(new ControlRequests.Traffic(true, null, null, ""), 3))
                 .isEqualTo(QuorumChoice.DEFAULT);
     }
 }

@@ -176,31 +176,6 @@ class ClusterViewTest {
     }
 
     @Test
-    void aConfirmationIsNeededOnlyIfWritesWouldStop() {
-        ClusterView whole = shown(snapshot(NodeCondition.UP, NodeCondition.UP, NodeCondition.UP));
-        ClusterView thin = shown(snapshot(NodeCondition.UP, NodeCondition.DOWN, NodeCondition.UP));
-        assertThat(whole).returns(false, view -> view.head("n1").controls().stopsWrites());
-        assertThat(thin)
-                .returns(true, view -> view.head("n1").controls().stopsWrites())
-                .returns(false, view -> view.head("n2").controls().stopsWrites());
-        assertThat(whole).returns(false, view -> link(view, "n1", "n3").stopsWrites());
-        assertThat(thin)
-                .returns(true, view -> link(view, "n1", "n3").stopsWrites())
-                .returns(false, view -> link(view, "n1", "n2").stopsWrites());
-    }
-
-    @Test
-    void aSplitSeparatesTheHalvesAndNeedsAConfirmationIfWritesWouldStop() {
-        NodeCondition up = NodeCondition.UP;
-        assertThat(healthy(5).split())
-                .extracting(link -> link.a() + "-" + link.b())
-                .containsExactly("n1-n3", "n1-n4", "n1-n5", "n2-n3", "n2-n4", "n2-n5");
-        assertThat(shown(healthy(3))).returns(false, view -> view.health().splitStopsWrites());
-        assertThat(shown(snapshot(up, up, NodeCondition.DOWN)))
-                .returns(true, view -> view.health().splitStopsWrites());
-    }
-
-    @Test
     void anActionUnderWayIsShownAndTakesTheButtonsAway() {
         ClusterSnapshot all = snapshot(NodeCondition.UP, NodeCondition.UP, NodeCondition.UP);
         ClusterView live = ClusterView.of(all, Map.of("n2", "killing…"));

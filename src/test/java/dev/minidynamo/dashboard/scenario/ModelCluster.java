@@ -421,6 +421,13 @@ final class ModelCluster implements ScenarioCluster {
         cut.add(node);
     }
 
+    /** The model's nodes notice a fault at once. */
+    @Override
+    public void awaitKillNoticed(String node) {}
+
+    @Override
+    public void awaitCutOffNoticed(String node) {}
+
     @Override
     public synchronized void clearLinkFaults() {
         cut.clear();

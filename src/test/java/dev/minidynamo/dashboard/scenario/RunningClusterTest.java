@@ -26,6 +26,7 @@ import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.EventTimeline;
 import dev.minidynamo.dashboard.cluster.SampleReports;
 import dev.minidynamo.dashboard.control.ControlService;
+import dev.minidynamo.dashboard.control.FaultWaiter;
 import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.dashboard.live.TrafficGenerator;
 import dev.minidynamo.process.ProcessState;
@@ -84,7 +85,14 @@ class RunningClusterTest {
                 new EventStreamHub(
                         poller, timeline, new TrafficGenerator(poller, http, supervisor));
         ControlService control = new ControlService(supervisor, http, hub, poller, timeline);
-        cluster = new RunningCluster(poller, supervisor, http, control, new AddedNodeFile(folder));
+        cluster =
+                new RunningCluster(
+                        poller,
+                        supervisor,
+                        http,
+                        control,
+                        new FaultWaiter(poller, control, http),
+                        new AddedNodeFile(folder));
     }
 
     private ClusterConfig.Member member(String id, int index) {

@@ -5,6 +5,7 @@ import static dev.minidynamo.system.support.Chromium.seen;
 import static dev.minidynamo.system.support.Chromium.violations;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Download;
@@ -17,12 +18,16 @@ import com.microsoft.playwright.options.BoundingBox;
 
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.system.support.Chromium;
+import dev.minidynamo.system.support.ClusterPlan;
 import dev.minidynamo.system.support.HostedProgram;
 import dev.minidynamo.system.support.OwnCluster;
+import dev.minidynamo.system.support.RealProcess;
 import dev.minidynamo.system.support.ReplayReader;
 import dev.minidynamo.system.support.RunningProgram;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,6 +43,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -65,6 +71,27 @@ class DashboardScenariosIT extends DashboardFixture {
     @ValueSource(strings = {"tombstone", "quorum-loss", "gray-failure"})
     void aScenarioPassesFromTheCommandLine(String name) throws IOException {
         runByCommand(name);
+    }
+
+    /** Java treats SIGTERM like the SIGINT of Ctrl+C. */
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aCommandThatIsInterruptedAbortsItsScenarioAndWaitsForTheHealing() throws IOException {
+        Path output = cluster.folder().resolve("interrupted.txt");
+        RealProcess command =
+                RealProcess.startFast(
+                        ClusterPlan.JVM_FLAGS,
+                        List.of("scenario", "quorums", "--url=" + cluster.dashboardUrl()),
+                        Map.of(),
+                        output);
+        await().atMost(Duration.ofMinutes(2))
+                .until(() -> Files.readString(output).contains("PASSED"));
+
+        command.handle().destroy();
+
+        assertThat(command.exitStatus()).isNotZero();
+        assertThat(Files.readString(output))
+                .contains("PASSED  Heal the cluster again", "aborted: Aborted.");
     }
 
     @Test
@@ -400,8 +427,8 @@ class DashboardScenariosIT extends DashboardFixture {
         BigScreenPage screen = present("shopping-cart");
         seen(screen.find("button:visible")).hasText(new String[] {"Next step", "Abort"});
         screen.page().keyboard().press("h");
-        seen(screen.find("#control-question")).containsText("This ends the scenario");
-        screen.find("#control-question [value=no]").click();
+        seen(screen.find("#confirm")).containsText("This ends the scenario");
+        screen.find("#confirm [value=no]").click();
 
         List.of("Cut n1 off", "Write milk", "Write bread").forEach(step -> advance(screen, step));
         screen.shows(screen.node("n1"), "plain milk old cart/ann milk incomplete");
@@ -486,11 +513,11 @@ class DashboardScenariosIT extends DashboardFixture {
 
         seen(page.locator("#next-step")).isEnabled();
         page.getByLabel("Kill n2").click();
-        page.locator("#control-question [value=no]").click();
+        page.locator("#confirm [value=no]").click();
         seen(page.locator("#next-step")).isFocused();
         page.locator("#heal").click();
-        seen(page.locator("#control-question")).containsText("This ends the scenario");
-        page.locator("#control-question [value=yes]").click();
+        seen(page.locator("#confirm")).containsText("This ends the scenario");
+        page.locator("#confirm [value=yes]").click();
 
         seen(page.locator(".verdict")).hasText("Stopped: you healed the network.");
     }

@@ -1,19 +1,24 @@
 package dev.minidynamo.dashboard.control.web;
 
+import dev.minidynamo.api.ControlRequests;
+import dev.minidynamo.api.ControlResult;
+import dev.minidynamo.api.FaultList;
+import dev.minidynamo.api.ScenarioSummary;
 import dev.minidynamo.client.NodeApi;
 import dev.minidynamo.dashboard.console.ConsoleService;
 import dev.minidynamo.dashboard.control.ControlForms;
 import dev.minidynamo.dashboard.control.ControlService;
 import dev.minidynamo.dashboard.control.FaultWaiter;
+import dev.minidynamo.dashboard.control.LinkChange;
 import dev.minidynamo.dashboard.live.TrafficGenerator;
 import dev.minidynamo.dashboard.scenario.Intervention;
 import dev.minidynamo.dashboard.scenario.ScenarioReport;
 import dev.minidynamo.dashboard.scenario.ScenarioRun;
 import dev.minidynamo.dashboard.scenario.ScenarioService;
 import dev.minidynamo.process.ControlException;
-import dev.minidynamo.process.LinkFaultRequest;
 import dev.minidynamo.process.NodeProcessControl;
-import dev.minidynamo.web.ProblemException;
+
+import jakarta.servlet.http.HttpServletResponse;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
@@ -51,17 +56,6 @@ class ControlController {
      */
     private static final int SAMPLE_KEYS = 100;
 
-    /** The answer to an action that was carried out. */
-    record Done(boolean done, String detail) {
-
-        Done(String detail) {
-            this(true, detail);
-        }
-    }
-
-    /** The answer to a join, with the addresses of all nodes. */
-    record Joined(boolean done, String detail, List<String> addresses) {}
-
     private final ControlService control;
     private final ConsoleService console;
     private final ScenarioService scenarios;
@@ -85,13 +79,14 @@ class ControlController {
     }
 
     @PostMapping("/nodes/{id}/{action}")
-    Done act(@PathVariable String id, @PathVariable String action, ControlForms.Fault form) {
-        boolean waits = form.waits();
+    ControlResult act(
+            @PathVariable String id, @PathVariable String action, ControlRequests.Wait request) {
         NodeProcessControl.Action known = NodeProcessControl.Action.of(action);
-        control.requireNode(id);
+        control.requirePossible(id, known);
         String outage = control.stopsWrites(id, known) ? "Without " + id : null;
-        Done done = intervene(Intervention.of(known, id), outage, () -> control.act(id, known));
-        if (waits) {
+        ControlResult done =
+                intervene(Intervention.of(known, id), outage, () -> control.act(id, known));
+        if (request.untilNoticed()) {
             waiter.awaitNoticed(id, known);
         }
         return done;
@@ -100,12 +95,12 @@ class ControlController {
     /**
      * Carries out a change of the nodes or the network, which ends a running scenario. If the
      * request comes from a page and would end a scenario or stop all writes, the user must confirm
-     * it first.
+     * it first. The caller must have checked the request, so that a refusal ends no scenario.
      *
      * @param outage if the change stops all writes, the beginning of the warning, such as "Without
      *     n2"
      */
-    private Done intervene(
+    private ControlResult intervene(
             Intervention intervention, @Nullable String outage, Supplier<String> change) {
         String warning =
                 outage == null
@@ -114,7 +109,7 @@ class ControlController {
                                 + ", too few nodes can reach each other. All writes will be refused"
                                 + " until you undo this.";
         ScenarioRun run = scenarios.running().orElse(null);
-        if (run != null && forms.canAsk()) {
+        if (run != null && forms.isUnconfirmed()) {
             String text =
                     "The scenario “%s” is running, and cannot go on after this change. "
                                     .formatted(run.title())
@@ -129,43 +124,41 @@ class ControlController {
             throw new UnconfirmedActionException(
                     "This stops all writes", warning, intervention.action());
         }
-        return new Done(scenarios.intervene(intervention, change));
+        return ControlResult.of(scenarios.intervene(intervention, change));
     }
 
     /** Removes the notice about a node that a scenario has left behind. */
     @PostMapping("/nodes/{id}/keep")
-    Done keep(@PathVariable String id) {
+    ControlResult keep(@PathVariable String id) {
         control.requireNode(id);
         scenarios.keepNode(id);
-        return new Done(id + " stays in the cluster.");
+        return ControlResult.of(id + " stays in the cluster.");
     }
 
     @PostMapping("/nodes/{id}/snapshot")
-    Done snapshot(@PathVariable String id) {
-        return new Done(control.maintain(id, NodeApi::snapshot));
+    ControlResult snapshot(@PathVariable String id) {
+        return ControlResult.of(control.maintain(id, NodeApi::snapshot));
     }
 
     @PostMapping("/nodes/{id}/compact")
-    Done compact(@PathVariable String id) {
-        return new Done(control.maintain(id, NodeApi::compact));
+    ControlResult compact(@PathVariable String id) {
+        return ControlResult.of(control.maintain(id, NodeApi::compact));
     }
 
     @PostMapping("/nodes")
-    Joined add(ControlForms.NewNodes form) {
-        Integer size = form.clusterSize();
-        String id = Objects.requireNonNullElse(form.id(), "");
+    ControlResult add(ControlRequests.NewNodes request) {
+        Integer size = ControlForms.clusterSize(request);
+        String id = Objects.requireNonNullElse(request.id(), "");
         if (size != null && size <= control.addresses().size()) { // nothing changes
-            return new Joined(true, control.growTo(size), control.addresses());
+            return new ControlResult(true, control.growTo(size), control.addresses());
         }
-        if (scenarios.running().isPresent()) {
-            control.requireJoinPossible();
-        }
-        Done joined =
+        control.requireAddable(size == null ? id : "");
+        ControlResult joined =
                 intervene(
                         new Intervention("add a node", "added a node"),
                         null,
                         () -> size == null ? control.add(id) : control.growTo(size));
-        return new Joined(true, joined.detail(), control.addresses());
+        return new ControlResult(true, joined.detail(), control.addresses());
     }
 
     /**
@@ -173,9 +166,9 @@ class ControlController {
      * node that will never come back.
      */
     @PostMapping("/nodes/{id}/remove")
-    Done remove(@PathVariable String id, ControlForms.Removal form) {
-        boolean dead = form.isDead();
-        control.requireRemovable(ControlForms.nodeId(id));
+    ControlResult remove(@PathVariable String id, ControlRequests.Removal request) {
+        boolean dead = request.dead();
+        control.requireRemovable(id, dead);
         return intervene(
                 new Intervention("remove " + id, "removed " + id),
                 null,
@@ -183,85 +176,91 @@ class ControlController {
     }
 
     @DeleteMapping("/nodes/{id}")
-    Done deleteNode(@PathVariable String id, ControlForms.Removal form) {
-        return remove(id, form);
+    ControlResult deleteNode(@PathVariable String id, ControlRequests.Removal request) {
+        return remove(id, request);
+    }
+
+    @GetMapping("/faults")
+    FaultList faults() {
+        return control.faults();
     }
 
     @PostMapping("/links")
-    Done injectLinkFault(ControlForms.Link form) {
-        LinkFaultRequest fault = form.fault();
-        control.requireNode(fault.a().value());
-        control.requireNode(fault.b().value());
-        String ends = fault.a() + " and " + fault.b();
-        return intervene(
-                fault.drop()
-                        ? new Intervention("cut " + ends, "cut the link between " + ends)
-                        : new Intervention("slow the link", "slowed the link between " + ends),
-                control.stopsWrites(fault) ? "With no link between " + ends : null,
-                () -> control.injectLinkFault(fault));
+    ControlResult injectLinkFault(ControlRequests.Link request) {
+        LinkChange change = control.planLinkFault(request);
+        return changeLinks(change, "Without " + change.links(), request.untilNoticed());
     }
 
-    /** Cuts all links between the first half of the nodes and the others. */
     @PostMapping("/split")
-    Done split(ControlForms.Fault form) {
-        boolean waits = form.waits();
-        Done done =
+    ControlResult split(ControlRequests.Split request) {
+        return changeLinks(
+                control.planSplit(request), "With the network split", request.untilNoticed());
+    }
+
+    private ControlResult changeLinks(LinkChange change, String outage, boolean untilNoticed) {
+        control.requirePossible(change);
+        ControlResult done =
                 intervene(
-                        new Intervention("split the network", "split the network"),
-                        control.splitStopsWrites() ? "With the network split" : null,
-                        control::split);
-        if (waits) {
-            waiter.awaitSplit();
+                        Intervention.of(change),
+                        control.stopsWrites(change) ? outage : null,
+                        () -> control.changeLinks(change));
+        if (untilNoticed) {
+            waiter.awaitNoticed(change);
         }
         return done;
     }
 
     @PostMapping("/heal")
-    Done heal(ControlForms.Fault form) {
-        boolean waits = form.waits();
-        Done done = intervene(Intervention.HEAL, null, control::healAll);
-        if (!waits) {
+    ControlResult heal(ControlRequests.Wait request) {
+        ControlResult done = intervene(Intervention.HEAL, null, control::healAll);
+        if (!request.untilNoticed()) {
             return done;
         }
         waiter.awaitSettled();
-        return new Done("All faults have ended, and the cluster is settled.");
+        return ControlResult.of("All faults have ended, and the cluster is settled.");
     }
 
     @DeleteMapping("/links")
-    Done deleteLinkFaults(ControlForms.Fault form) {
-        return heal(form);
+    ControlResult deleteLinkFaults(ControlRequests.Wait request) {
+        return heal(request);
     }
 
     @PostMapping("/samples")
-    Done samples() {
+    ControlResult samples() {
         int stored = console.loadSamples(SAMPLE_KEYS);
         if (stored == 0) {
             throw new ControlException("No sample key could be stored.");
         }
-        return new Done(stored + " of " + SAMPLE_KEYS + " sample keys were stored.");
+        return ControlResult.of(stored + " of " + SAMPLE_KEYS + " sample keys were stored.");
     }
 
     /** Starts or stops the load that {@link TrafficGenerator} describes. */
     @PostMapping("/traffic")
-    Done switchTraffic(ControlForms.Traffic form) {
-        if (!form.starts()) {
+    ControlResult switchTraffic(ControlRequests.Traffic request) {
+        if (Boolean.FALSE.equals(request.on())) {
             traffic.stop();
-            return new Done("Traffic is off. Its keys are being removed.");
+            return ControlResult.of("Traffic is off. Its keys are being removed.");
         }
         scenarios.requireNoneRunning();
-        traffic.start(form.quorum(traffic.maxQuorum()));
-        return new Done(
+        traffic.start(ControlForms.quorum(request, traffic.maxQuorum()));
+        return ControlResult.of(
                 "Traffic is on: two reads and two writes a second, for at most ten minutes.");
+    }
+
+    @GetMapping("/scenarios")
+    List<ScenarioSummary> scenarios() {
+        return scenarios.summaries();
     }
 
     @PostMapping("/scenarios/{name}")
     @ResponseStatus(HttpStatus.ACCEPTED)
-    ScenarioRun start(@PathVariable String name, ControlForms.ScenarioStart form) {
-        Duration pause = Duration.ofSeconds(form.pauseSeconds());
-        // Refuses an unknown name before the traffic is stopped.
+    ScenarioRun start(@PathVariable String name, ControlRequests.ScenarioStart request) {
+        Duration pause = ControlForms.pause(request);
+        // A refused request must not stop the traffic.
         ScenarioService.Entry _ = scenarios.find(name);
+        scenarios.requireNoneRunning();
         traffic.stopAndWait(); // its writes would create hints that disturb the scenario
-        return scenarios.start(name, form.waits(), pause);
+        return scenarios.start(name, request.stepByStep(), pause);
     }
 
     /** Continues a waiting scenario with its next step. */
@@ -284,10 +283,11 @@ class ControlController {
     }
 
     @GetMapping("/scenarios/{name}")
-    ResponseEntity<ScenarioReport> report(@PathVariable String name, ControlForms.Report form) {
+    ResponseEntity<ScenarioReport> report(
+            @PathVariable String name, ControlRequests.Report request) {
         ScenarioService.Entry entry = scenarios.find(name);
         BodyBuilder answer = ResponseEntity.ok().contentType(MediaType.APPLICATION_JSON);
-        if (form.download() != null) {
+        if (request.download() != null) {
             answer.header(
                     HttpHeaders.CONTENT_DISPOSITION,
                     "attachment; filename=\"scenario-" + name + ".json\"");
@@ -296,27 +296,12 @@ class ControlController {
     }
 
     @ExceptionHandler
-    ModelAndView askFirst(UnconfirmedActionException action) {
-        return forms.confirmation(action);
+    ModelAndView askFirst(UnconfirmedActionException action, HttpServletResponse response) {
+        return forms.confirmation(action.question, response);
     }
 
-    @ExceptionHandler({ControlException.class, IllegalArgumentException.class})
-    ResponseEntity<ProblemDetail> refused(RuntimeException failure) {
-        return ResponseEntity.of(refusalOrThrow(failure).toProblem()).build();
-    }
-
-    /**
-     * Returns the refusal for a failure, or throws the failure again if it is a bug, which the
-     * server then logs and answers with 500. Jetty reports a form that it cannot read by an
-     * exception whose cause is an {@link IllegalArgumentException}.
-     */
-    private static ControlException refusalOrThrow(RuntimeException failure) {
-        if (failure instanceof ControlException refusal) {
-            return refusal;
-        }
-        if (ProblemException.isBadForm(failure)) {
-            return new ControlException(String.valueOf(failure.getMessage()), failure);
-        }
-        throw failure;
+    @ExceptionHandler
+    ResponseEntity<ProblemDetail> refused(ControlException refusal) {
+        return ResponseEntity.of(refusal.toProblem()).build();
     }
 }

@@ -29,7 +29,8 @@ import java.util.stream.Stream;
 
 /**
  * Reads the fields of a request for {@link ControlController} from its query, its form and its JSON
- * body. Refuses a field that the record parameter of the controller's method lacks.
+ * body. Refuses a field that the record parameter of the controller's method lacks, and a value
+ * that does not fit the type of its component. An empty number or switch counts as missing.
  */
 @Component
 class ControlFields implements HandlerInterceptor, WebMvcConfigurer {
@@ -40,7 +41,7 @@ class ControlFields implements HandlerInterceptor, WebMvcConfigurer {
     /** The fields that any form of a page may have, and that {@link FormResponses} reads. */
     private static final Set<String> OF_PAGES = Set.of("from", "confirm");
 
-    private static final int MAX_SHOWN_NAME_CHARS = 50;
+    private static final int MAX_SHOWN_CHARS = 50;
 
     @Override
     public void addInterceptors(InterceptorRegistry registry) {
@@ -53,34 +54,84 @@ class ControlFields implements HandlerInterceptor, WebMvcConfigurer {
             throws IOException {
         if (handler instanceof HandlerMethod method
                 && method.getBeanType() == ControlController.class) {
-            Map<String, String> fields = ofQueryAndForm(request);
-            fields.putAll(ofJson(request));
-            List<String> known = knownTo(method);
-            for (String name : fields.keySet()) {
-                if (!known.contains(name) && !OF_PAGES.contains(name)) {
-                    throw ControlException.badRequest(
-                            "There is no field \"%s\"; this request takes %s."
-                                    .formatted(
-                                            ValueTextDecoder.truncate(name, MAX_SHOWN_NAME_CHARS),
-                                            known.isEmpty()
-                                                    ? "no fields"
-                                                    : String.join(", ", known)));
-                }
-            }
-            request.setAttribute(ATTRIBUTE, fields);
+            Map<String, Class<?>> known = knownTo(method);
+            Map<String, List<String>> sent = new LinkedHashMap<>();
+            request.getParameterMap().forEach((name, values) -> sent.put(name, List.of(values)));
+            sent.putAll(ofJson(request, known));
+            sent.keySet().removeAll(OF_PAGES);
+            request.setAttribute(ATTRIBUTE, convert(sent, known));
         }
         return true;
     }
 
-    private static List<String> knownTo(HandlerMethod method) {
-        return Stream.of(method.getMethod().getParameterTypes())
+    /** Returns the type of each field that a method takes, by the name of the field. */
+    private static Map<String, Class<?>> knownTo(HandlerMethod method) {
+        Map<String, Class<?>> known = new LinkedHashMap<>();
+        Stream.of(method.getMethod().getParameterTypes())
                 .filter(Class::isRecord)
                 .flatMap(form -> Stream.of(form.getRecordComponents()))
-                .map(field -> {
+                .forEach(field -> {
                     JsonProperty renamed = field.getAccessor().getAnnotation(JsonProperty.class);
-                    return renamed == null ? field.getName() : renamed.value();
-                })
+                    known.put(renamed == null ? field.getName() : renamed.value(), field.getType());
+                });
+        return known;
+    }
+
+    private static Map<String, Object> convert(
+            Map<String, List<String>> sent, Map<String, Class<?>> known) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        known.forEach((name, type) -> {
+            if (type == boolean.class) {
+                fields.put(name, false);
+            }
+        });
+        sent.forEach((name, values) -> {
+            Class<?> type = known.get(name);
+            if (type == null) {
+                throw ControlException.badRequest(
+                        "There is no field \"%s\"; this request takes %s."
+                                .formatted(
+                                        shorten(name),
+                                        known.isEmpty()
+                                                ? "no fields"
+                                                : String.join(", ", known.keySet())));
+            }
+            if (type == List.class) {
+                fields.put(name, itemsOf(values));
+            } else if (type == String.class || !values.getFirst().isBlank()) {
+                fields.put(name, valueOf(name, values.getFirst().strip(), type));
+            }
+        });
+        return fields;
+    }
+
+    /** The items of a list may be separated by commas, or be sent as a repeated field. */
+    private static List<String> itemsOf(List<String> values) {
+        return values.stream()
+                .flatMap(value -> Stream.of(value.split(",")))
+                .map(String::strip)
+                .filter(item -> !item.isEmpty())
                 .toList();
+    }
+
+    private static Object valueOf(String name, String text, Class<?> type) {
+        if (type == String.class) {
+            return text;
+        }
+        boolean number = type == Integer.class;
+        if (!text.matches(number ? "[-+]?[0-9]{1,9}" : "true|false")) {
+            throw ControlException.badRequest(
+                    "%s is \"%s\"; it must be %s."
+                            .formatted(
+                                    name,
+                                    shorten(text),
+                                    number ? "a whole number" : "true or false"));
+        }
+        return number ? Integer.valueOf(text) : Boolean.valueOf(text);
+    }
+
+    private static String shorten(String text) {
+        return ValueTextDecoder.truncate(text, MAX_SHOWN_CHARS);
     }
 
     /** Returns the first value of each field. */
@@ -90,8 +141,9 @@ class ControlFields implements HandlerInterceptor, WebMvcConfigurer {
         return fields;
     }
 
-    private static Map<String, String> ofJson(HttpServletRequest request) throws IOException {
-        Map<String, String> fields = new LinkedHashMap<>();
+    private static Map<String, List<String>> ofJson(
+            HttpServletRequest request, Map<String, Class<?>> known) throws IOException {
+        Map<String, List<String>> fields = new LinkedHashMap<>();
         String type = request.getContentType();
         if (type != null && type.startsWith(MediaType.APPLICATION_JSON_VALUE)) {
             try {
@@ -99,7 +151,11 @@ class ControlFields implements HandlerInterceptor, WebMvcConfigurer {
                 if (!body.isObject() && !body.isMissingNode()) {
                     throw ControlException.badRequest("The body is not a JSON object.");
                 }
-                body.forEachEntry((name, value) -> fields.put(name, textOf(name, value)));
+                body.forEachEntry((name, value) -> {
+                    boolean list = value.isArray() && known.get(name) == List.class;
+                    Stream<JsonNode> items = list ? value.valueStream() : Stream.of(value);
+                    fields.put(name, items.map(item -> textOf(name, item)).toList());
+                });
             } catch (JacksonException e) {
                 throw ControlException.badRequest(
                         "The body is not a JSON object: " + JsonLineReader.reasonOf(e) + ".");
@@ -112,7 +168,7 @@ class ControlFields implements HandlerInterceptor, WebMvcConfigurer {
         if (value.isContainer()) {
             throw ControlException.badRequest(
                     "The field \"%s\" must be a text, a number, true or false."
-                            .formatted(ValueTextDecoder.truncate(name, MAX_SHOWN_NAME_CHARS)));
+                            .formatted(shorten(name)));
         }
         return value.asString();
     }

@@ -1,10 +1,14 @@
 package dev.minidynamo.dashboard.control.web;
 
+import dev.minidynamo.api.ControlResult;
 import dev.minidynamo.dashboard.bigscreen.BigScreenController;
 import dev.minidynamo.dashboard.control.Notice;
+import dev.minidynamo.dashboard.question.Question;
+import dev.minidynamo.dashboard.question.QuestionDialog;
 import dev.minidynamo.dashboard.scenario.ScenarioReport;
 
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
@@ -22,7 +26,6 @@ import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.method.annotation.ResponseBodyAdvice;
 import org.springframework.web.servlet.support.RequestContextUtils;
-import org.springframework.web.servlet.view.json.JacksonJsonView;
 import org.springframework.web.util.UrlPathHelper;
 
 import java.util.List;
@@ -66,8 +69,7 @@ class FormResponses implements ResponseBodyAdvice<Object> {
         boolean reads = List.of(HttpMethod.GET, HttpMethod.HEAD).contains(sent.getMethod());
         String target =
                 switch (body) {
-                    case ControlController.Done done -> backToPage(true, done.detail());
-                    case ControlController.Joined joined -> backToPage(true, joined.detail());
+                    case ControlResult done -> backToPage(true, done.detail());
                     case ProblemDetail refusal ->
                             backToPage(false, String.valueOf(refusal.getDetail()));
                     case ScenarioReport report when !reads -> pageOf(report);
@@ -85,19 +87,11 @@ class FormResponses implements ResponseBodyAdvice<Object> {
         return null;
     }
 
-    /** Whether the request comes from a form, and the user has not confirmed it yet. */
+    /** Whether the request comes from a page, and the user has not confirmed it yet. */
     boolean isUnconfirmed() {
-        return ControlContentNegotiation.acceptsHtml(request)
+        return (ControlContentNegotiation.acceptsHtml(request)
+                        || QuestionDialog.isAcceptedBy(request))
                 && request.getParameter("confirm") == null;
-    }
-
-    /**
-     * Whether the sender of the request can ask the user for a confirmation. A form can, unless the
-     * user has already confirmed it. A page's script can if it sends the header {@code
-     * X-Ask-First}.
-     */
-    boolean canAsk() {
-        return isUnconfirmed() || request.getHeader("X-Ask-First") != null;
     }
 
     private String pageOf(ScenarioReport report) {
@@ -107,16 +101,16 @@ class FormResponses implements ResponseBodyAdvice<Object> {
 
     /**
      * Returns a page whose button repeats the request with the field {@code confirm}. A page's
-     * script gets the question as JSON.
+     * script gets only a dialog.
      */
-    ModelAndView confirmation(UnconfirmedActionException asked) {
-        if (!ControlContentNegotiation.acceptsHtml(request)) {
-            return new ModelAndView(new JacksonJsonView(), "question", asked.question);
+    ModelAndView confirmation(Question question, HttpServletResponse response) {
+        if (QuestionDialog.isAcceptedBy(request)) {
+            return QuestionDialog.render(question, response);
         }
         Map<String, String> fields = ControlFields.ofQueryAndForm(request);
         fields.computeIfPresent("from", (_, _) -> origin());
         return new ModelAndView("confirm")
-                .addObject("question", asked.question)
+                .addObject("question", question)
                 .addObject("fields", fields)
                 .addObject("home", home())
                 .addObject("origin", origin());

@@ -11,6 +11,10 @@ import dev.minidynamo.dashboard.console.ConsoleService;
 import dev.minidynamo.dashboard.console.ConsoleTarget;
 import dev.minidynamo.dashboard.console.LastGet;
 import dev.minidynamo.dashboard.console.LateAnswerTracker;
+import dev.minidynamo.dashboard.question.QuestionDialog;
+
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
@@ -56,17 +60,22 @@ class ConsoleController {
             ConsoleFields.Condition condition,
             ConsoleFields.Confirmation confirmation,
             @RequestHeader(value = "X-Fragment", required = false) @Nullable String fragment,
-            @RequestParam Map<String, String> sent) {
+            @RequestParam Map<String, String> sent,
+            HttpServletRequest servletRequest,
+            HttpServletResponse response) {
         ConsoleFields fields = new ConsoleFields(target, entry, kept, condition, confirmation);
         ModelMap answer =
                 new ModelMap("filledKey", fields.hasFilledKey() ? confirmation.filledKey() : "");
         ConsoleQuestion question = ConsoleQuestion.about(fields, poller.snapshot());
+        if (question != null && QuestionDialog.isAcceptedBy(servletRequest)) {
+            return QuestionDialog.render(question.toQuestion(), response);
+        }
         ConsoleForm form;
         if (question == null) {
             form = send(fields, answer);
         } else {
             form = fields.request(poller.snapshot());
-            answer.addAttribute("question", question).addAttribute("sent", sent);
+            answer.addAttribute("question", question.toQuestion()).addAttribute("sent", sent);
         }
         if (fragment != null && question == null) {
             poller.pollSoon();
@@ -75,22 +84,6 @@ class ConsoleController {
         poller.look();
         return page.view(target, form, new LivePageQuery(sent.get("scenario"), null))
                 .addAllObjects(answer);
-    }
-
-    /**
-     * Returns the confirmation question for a request, if it needs one, without sending the
-     * request. The consoles of the page Live and of the big screen both use this route.
-     */
-    @PostMapping("/parts/question")
-    ModelAndView question(
-            ConsoleTarget target,
-            ConsoleFields.Entry entry,
-            ConsoleFields.Kept kept,
-            ConsoleFields.Condition condition,
-            ConsoleFields.Confirmation confirmation) {
-        ConsoleFields fields = new ConsoleFields(target, entry, kept, condition, confirmation);
-        return new ModelAndView("parts/dialogs :: question")
-                .addObject("question", ConsoleQuestion.about(fields, poller.snapshot()));
     }
 
     /**

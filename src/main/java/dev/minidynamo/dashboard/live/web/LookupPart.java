@@ -17,8 +17,8 @@ import java.util.function.Function;
 
 /**
  * The part of the page that lists each node's version of the key on the ring. The versions come
- * from the latest snapshot. If it lacks the copy of a node, as it does for a node of an older
- * release, one node is asked to collect the versions from the others.
+ * from the latest snapshot. If it lacks the copy of a node, because the key has only just been
+ * chosen, one node is asked to collect the versions from the others.
  */
 @Component
 class LookupPart {

@@ -169,20 +169,6 @@ class LiveHtmlTest extends AbstractDashboardTest {
     }
 
     @Test
-    void whatWouldStopAllWritesAsksFirst() {
-        String asking = "form[data-confirm=true] button:not([disabled])";
-
-        assertThat(page(SampleSnapshots.healthy(3)).select(asking + ", [data-stops-writes=true]"))
-                .isEmpty();
-        Document page = page(SampleSnapshots.snapshot(UP, DOWN, UP));
-        assertThat(page.select(asking).eachAttr("aria-label"))
-                .contains("Kill n1", "Pause n3")
-                .doesNotContain("Restart n2");
-        assertThat(page.select("[data-stops-writes=true]").eachAttr("data-between"))
-                .containsExactly("n1 n3");
-    }
-
-    @Test
     void aSplitIsALineBetweenTheColumnsAndCutsLinksOnTheRing() {
         Document page = page(SampleSnapshots.cut(SampleSnapshots.healthy(3), "n1-n2", "n1-n3"));
 
