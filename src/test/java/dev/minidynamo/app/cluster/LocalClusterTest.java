@@ -88,6 +88,18 @@ class LocalClusterTest {
     }
 
     @Test
+    void theNodesDoNotInheritJoin(@TempDir Path folder) throws IOException {
+        LocalCluster local = withFile(folder, "dynamo.join", "127.0.0.1:21301");
+        NodeLaunchSpec before = new NodeLaunchSpec(new NodeId("n2"), "127.0.0.1:21302", List.of());
+
+        local.requireJoinNamesMembers(local.readFacts(), local.planNextStart());
+
+        assertThat(local.planRestart(before).arguments())
+                .contains("--local-nodes=n1,n2", "--dynamo.join=")
+                .noneMatch(argument -> argument.startsWith("--join"));
+    }
+
+    @Test
     void aSettingThatOverridesTheFileIsNoticed(@TempDir Path folder) throws IOException {
         assertThat(withFile(folder).readFacts().overridden()).isFalse();
         assertThat(withFile(folder, "dynamo.r", "1").readFacts().overridden()).isTrue();

@@ -62,10 +62,11 @@ class CopyFolderScriptTest {
     }
 
     @Test
-    void theIdOfTheClusterIsCopied() throws Exception {
+    void theCopyHasTheIdOfTheClusterAndSaysThatItIsABackup() throws Exception {
         copy("printf id >n1/cluster-id");
 
         assertThat(folder.resolve("the copy/cluster-id")).hasContent("id");
+        assertThat(copied("is-backup")).exists();
     }
 
     @Test

@@ -477,7 +477,9 @@ public final class ClusterIdentity {
             return besideFewHolders(holders, rule.silentMembers());
         }
         if (decision == Step.AWAIT_MORE_COPIES) {
-            return besideFewCopies(rule.copiesInRing(), self.value());
+            return hasData
+                    ? besideFewHolders(rule.copiesInRing(), List.of())
+                    : besideFewCopies(rule.copiesInRing(), self.value());
         }
         List<NodeId> empty = rule.emptyMembers();
         return phase == Phase.COPY && rule.silentMembers().isEmpty() && !empty.isEmpty()

@@ -404,8 +404,8 @@ class EarlyRemovalConditionsTest {
         story.waitFor(seconds(20));
 
         story.restore(third, monday);
-        story.waitUntil(story::isSettled, seconds(20));
 
-        assertThat(story.get(first, KEY, r(3, QuorumMode.STRICT))).isMissing();
+        assertThat(story.happens(() -> story.hasCaughtUp(third), seconds(20))).isFalse();
+        assertThat(story.get(first, KEY, r(2, QuorumMode.STRICT))).isMissing();
     }
 }

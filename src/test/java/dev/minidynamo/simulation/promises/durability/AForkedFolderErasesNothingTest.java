@@ -77,7 +77,8 @@ class AForkedFolderErasesNothingTest {
 
     /**
      * The copies of a backup run for a while as a separate cluster, as in "Restore some keys".
-     * Later, one node of the real cluster is restored from its copy.
+     * Later, one node of the real cluster is restored from its copy, which is refused if it has
+     * run.
      */
     @ParameterizedTest(name = "the copies have run: {0}")
     @ValueSource(booleans = {false, true})
@@ -100,6 +101,11 @@ class AForkedFolderErasesNothingTest {
         real.restore(N1, separate.copyFolder(N1));
         real.waitFor(seconds(30));
 
+        assertThat(real.hasCaughtUp(N1)).isEqualTo(!tried);
+        if (tried) {
+            real.restartWithEmptyDisk(N1);
+            real.waitFor(seconds(10));
+        }
         assertThat(real.isSettled(N1, N2, N3)).isTrue();
         assertThat(LATER.stream().filter(key -> exists(real, key, 3)).count())
                 .as("keys that are left; the deleted key exists: %s", exists(real, DELETED, 3))

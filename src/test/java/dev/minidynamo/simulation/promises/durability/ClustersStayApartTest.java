@@ -285,7 +285,7 @@ class ClustersStayApartTest {
     }
 
     @ParameterizedTest(name = "the backups of the first {0} nodes have no id")
-    @ValueSource(ints = {0, 1, 2, 3})
+    @ValueSource(ints = {0, 1, 3})
     void backupsRestoreOneCluster(int withoutId) {
         story.put(N1, ANN, "Ann", w(3));
         ClusterId before = idOf(story, N1);
@@ -303,6 +303,22 @@ class ClustersStayApartTest {
                 .containsOnly(savedIdOf(story, N1));
         assertThat(savedIdOf(story, N1).family() == before.family()).isEqualTo(withoutId < 3);
         assertThat(story.get(N2, ANN, r(3, STRICT))).hasValues("Ann");
+    }
+
+    @Test
+    void backupsWithoutAnIdDoNotFollowOneCopy() {
+        for (int node : List.of(N1, N2, N3)) {
+            FolderCopy backup = story.backUp(node);
+            if (node != N3) {
+                backup.files().remove(ClusterIdFile.NAME);
+            }
+            story.restore(node, backup);
+        }
+        story.waitFor(seconds(20));
+
+        assertThat(story.node(N1).status().problems().toString())
+                .contains("has no cluster id", "with an empty one")
+                .doesNotContain("--join");
     }
 
     /** The founder's message with its first id is still on its way when it draws a second one. */

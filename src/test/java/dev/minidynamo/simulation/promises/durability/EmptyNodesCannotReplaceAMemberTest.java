@@ -15,9 +15,12 @@ import static dev.minidynamo.store.coordinator.operation.QuorumMode.STRICT;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.simulation.story.RequestFate;
 import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.protocol.Request;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,5 +57,31 @@ class EmptyNodesCannotReplaceAMemberTest {
 
         assertThat(story.node(N3).ring().nodes()).containsExactly(id(N1), id(N2), id(N3));
         assertThat(story.get(N3, MILK, r(2, STRICT))).isUnavailable();
+    }
+
+    /** n1 cannot tell its unfinished first start from a lost disk, so only n2 may have a write. */
+    @Test
+    void aMemberThatDiesDuringTheFirstStartIsReplacedAfterItWasPutBack() {
+        Story first = Story.ofNodes(3).spares(1).notStarted();
+        first.decideFates((to, request) ->
+                to == N2 && request instanceof Request.TreeHashes
+                        ? RequestFate.LOST
+                        : RequestFate.SENT);
+        first.startAll();
+        first.waitUntil(() -> first.hasCaughtUp(N2), seconds(10));
+        first.waitFor(seconds(2));
+        first.restartAllWithMembers(N1, N3, N4);
+        first.decideFates((_, _) -> RequestFate.SENT);
+        first.waitFor(seconds(30));
+
+        assertThat(first.node(N1).status().problems().toString())
+                .contains("put [n2] back into nodes.json");
+        first.restartAllWithMembers(N1, N2, N3, N4);
+        first.waitFor(seconds(10));
+        first.restartAllWithMembers(N1, N3, N4);
+        first.waitFor(seconds(10));
+
+        assertThat(first.node(N1).ring().nodes()).containsExactly(id(N1), id(N3), id(N4));
+        assertThat(first.isSettled(N1, N3, N4)).isTrue();
     }
 }

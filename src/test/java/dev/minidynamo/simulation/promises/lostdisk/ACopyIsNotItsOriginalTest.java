@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * P1, P5 and P13. Operators copy and move data folders, and start new clusters beside old nodes.
@@ -421,6 +422,30 @@ class ACopyIsNotItsOriginalTest {
 
         assertThat(story.waitForAnswer(story.clientOf(N3).list(10, r(1)), seconds(10)).toString())
                 .contains("different clusters");
+    }
+
+    @ParameterizedTest(name = "the disk is full: {0}")
+    @ValueSource(booleans = {false, true})
+    void aCleanStopRenewsTheMarkerIfItCan(boolean full) {
+        Story story = Story.ofNodes(3).start();
+        String marker =
+                story.disk(N2).paths().stream()
+                        .filter(path -> path.startsWith("kv/marker."))
+                        .findAny()
+                        .orElseThrow();
+        if (full) {
+            story.fillDisk(N2);
+        }
+        AtomicBoolean stopped = new AtomicBoolean();
+
+        story.node(N2).stop(() -> stopped.set(true));
+        story.waitUntil(stopped::get, seconds(5));
+
+        assertThat(story.disk(N2).paths().contains(marker)).isEqualTo(full);
+        story.restart(N2);
+        story.waitFor(seconds(1));
+        assertThat(story.node(N2).store().status().start().notes().toString())
+                .doesNotContain("copy");
     }
 
     @Test
