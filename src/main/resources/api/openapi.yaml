@@ -487,12 +487,12 @@ components:
     r:
       name: r
       in: query
-      description: How many replicas must answer, 1 to N. The default is the cluster's R.
+      description: How many replicas must answer, 1 to N. The names `one`, `quorum` and `all` are accepted too. The default is the cluster's R.
       schema: { type: integer, minimum: 1 }
     w:
       name: w
       in: query
-      description: How many replicas must acknowledge the write, 1 to N. The default is the cluster's W.
+      description: How many replicas must acknowledge the write, 1 to N. The names `one`, `quorum` and `all` are accepted too. The default is the cluster's W.
       schema: { type: integer, minimum: 1 }
     mode:
       name: mode

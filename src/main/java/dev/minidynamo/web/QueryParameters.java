@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -39,8 +40,6 @@ public final class QueryParameters {
     private static final String USE_HEADER =
             "; a condition is a header: send the ETag of the value in If-Match, or If-None-Match: *"
                     + " to write only if the key has no value";
-
-    private static final Pattern QUORUM = Pattern.compile("[rw]=\\d{1,4}");
 
     private final @Nullable String raw;
     private final String[] sent;
@@ -118,10 +117,14 @@ public final class QueryParameters {
      * Returns the parameter {@code r} or {@code w} without validating the query. It is used in a
      * refusal that is sent before the query is validated.
      */
-    public int uncheckedQuorum(String name, int defaultValue) {
+    public int uncheckedQuorum(String name, int defaultValue, ClusterConfig config) {
         for (String parameter : sent) {
-            if (parameter.startsWith(name) && QUORUM.matcher(parameter).matches()) {
-                return Integer.parseInt(parameter.substring(2));
+            if (parameter.startsWith(name + "=")) {
+                try {
+                    return new QueryParameters(parameter).quorum(name, defaultValue, config);
+                } catch (ProblemException invalid) {
+                    return defaultValue;
+                }
             }
         }
         return defaultValue;
@@ -143,9 +146,17 @@ public final class QueryParameters {
      */
     public long number(String name, String unit, long min, long max, long defaultValue) {
         String text = text(name);
-        if (text == null) {
-            return defaultValue;
-        }
+        return text == null
+                ? defaultValue
+                : parse(
+                        name,
+                        text,
+                        min,
+                        max,
+                        "a whole number of " + unit + ", from " + min + " to " + max);
+    }
+
+    private static long parse(String name, String text, long min, long max, String accepted) {
         try {
             long value = Long.parseLong(text);
             if (value >= min && value <= max) {
@@ -154,7 +165,7 @@ public final class QueryParameters {
         } catch (NumberFormatException e) {
             // refused below
         }
-        throw invalid(name, text, "a whole number of " + unit + ", from " + min + " to " + max);
+        throw invalid(name, text, accepted);
     }
 
     public long timeoutMillis(ApiOptions.Timeouts defaults) {
@@ -176,11 +187,35 @@ public final class QueryParameters {
     }
 
     public int r(ClusterConfig config) {
-        return (int) number("r", "replicas", 1, config.n(), config.r());
+        return quorum("r", config.r(), config);
     }
 
     public int w(ClusterConfig config) {
-        return (int) number("w", "replicas", 1, config.n(), config.w());
+        return quorum("w", config.w(), config);
+    }
+
+    /** Returns a number of replicas, which can also have a name, as in Riak and Cassandra. */
+    private int quorum(String name, int defaultValue, ClusterConfig config) {
+        String text = text(name);
+        if (text == null) {
+            return defaultValue;
+        }
+        int n = config.n();
+        return switch (text.toLowerCase(Locale.ROOT)) {
+            case "one" -> 1;
+            case "quorum" -> n / 2 + 1;
+            case "all" -> n;
+            default ->
+                    (int)
+                            parse(
+                                    name,
+                                    text,
+                                    1,
+                                    n,
+                                    "a whole number of replicas, from 1 to "
+                                            + n
+                                            + ", or one, quorum or all");
+        };
     }
 
     /** Returns the mode of the request. With {@code repair=false}, it can only be sloppy. */

@@ -71,15 +71,17 @@ public final class BenchOptions {
             names = "--r",
             paramLabel = "R",
             description =
-                    "The number of replicas that must answer a read (default: the cluster's R).")
-    public @Nullable Integer r;
+                    "The number of replicas that must answer a read, or one, quorum or all"
+                            + " (default: the cluster's R).")
+    public @Nullable String r;
 
     @Option(
             names = "--w",
             paramLabel = "W",
             description =
-                    "The number of replicas that must store a write (default: the cluster's W).")
-    public @Nullable Integer w;
+                    "The number of replicas that must store a write, or one, quorum or all"
+                            + " (default: the cluster's W).")
+    public @Nullable String w;
 
     /**
      * The maximum time to wait for an answer. {@code BenchCommand} copies this field and {@link

@@ -14,7 +14,6 @@ import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
 
@@ -64,16 +63,8 @@ final class LoadClient extends Thread {
         setDaemon(true);
         this.options = run.options;
         this.run = run;
-        this.readQuery =
-                KeyQuery.NONE
-                        .mode(options.mode)
-                        .r(Objects.toString(options.r, null))
-                        .asQueryString();
-        this.writeQuery =
-                KeyQuery.NONE
-                        .mode(options.mode)
-                        .w(Objects.toString(options.w, null))
-                        .asQueryString();
+        this.readQuery = KeyQuery.NONE.mode(options.mode).r(options.r).asQueryString();
+        this.writeQuery = KeyQuery.NONE.mode(options.mode).w(options.w).asQueryString();
         this.connections = new HttpConnection[run.targets.size()];
         this.target = firstTarget % connections.length;
     }

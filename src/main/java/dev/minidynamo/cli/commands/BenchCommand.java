@@ -22,7 +22,6 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -130,13 +129,25 @@ public final class BenchCommand extends AbstractClientCommand {
         return OK;
     }
 
+    private static void requireQuorum(String flag, @Nullable String value) {
+        if (value != null && !value.matches("(?i)[1-9]\\d{0,8}|one|quorum|all")) {
+            throw CommandException.invalidValue(
+                    flag, value, "a whole number from 1, or one, quorum or all");
+        }
+    }
+
+    /** Returns a quorum as a number of JSON, unless the user has given its name. */
+    private static @Nullable Object quorumInJson(@Nullable String value) {
+        return value != null && Character.isDigit(value.charAt(0)) ? Integer.valueOf(value) : value;
+    }
+
     private void checkOptions() {
         requirePositive("keys", options.keys);
         requirePositive("value-bytes", options.valueBytes);
         requirePositive("connections", options.connections);
         requirePositive("runs", runs);
-        requirePositive("r", Objects.requireNonNullElse(options.r, 1));
-        requirePositive("w", Objects.requireNonNullElse(options.w, 1));
+        requireQuorum("r", options.r);
+        requireQuorum("w", options.w);
         if (!(options.rate >= 0)) {
             throw CommandException.invalidValue(
                     "rate", String.valueOf(options.rate), "a number, 0 or greater");
@@ -266,8 +277,8 @@ public final class BenchCommand extends AbstractClientCommand {
                 .put("connections", options.connections)
                 .put("rate", options.rate)
                 .put("mode", options.mode)
-                .put("r", options.r)
-                .put("w", options.w)
+                .putPOJO("r", quorumInJson(options.r))
+                .putPOJO("w", quorumInJson(options.w))
                 .put("operationsPerSecond", result.throughput())
                 .put("errorCount", result.errorCount())
                 .putPOJO("result", result);

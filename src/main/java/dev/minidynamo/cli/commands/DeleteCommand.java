@@ -45,7 +45,8 @@ public final class DeleteCommand extends AbstractKeyCommand {
     @Option(
             names = "--w",
             paramLabel = "W",
-            description = "The number of replicas that must store the deletion.")
+            description =
+                    "The number of replicas that must store the deletion, or one, quorum or all.")
     private @Nullable String w;
 
     @Option(

@@ -33,7 +33,7 @@ public final class GetCommand extends AbstractKeyCommand {
     @Option(
             names = "--r",
             paramLabel = "R",
-            description = "The number of replicas that must answer.")
+            description = "The number of replicas that must answer, or one, quorum or all.")
     private @Nullable String r;
 
     @Option(

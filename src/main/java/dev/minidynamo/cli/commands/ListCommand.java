@@ -70,7 +70,7 @@ public final class ListCommand extends AbstractClientCommand {
     @Option(
             names = "--r",
             paramLabel = "R",
-            description = "The number of replicas that must answer.")
+            description = "The number of replicas that must answer, or one, quorum or all.")
     private @Nullable String r;
 
     @Option(

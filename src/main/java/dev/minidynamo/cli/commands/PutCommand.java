@@ -28,7 +28,8 @@ public final class PutCommand extends AbstractKeyCommand {
     @Option(
             names = "--w",
             paramLabel = "W",
-            description = "The number of replicas that must store the value.")
+            description =
+                    "The number of replicas that must store the value, or one, quorum or all.")
     private @Nullable String w;
 
     @Option(
