@@ -51,6 +51,9 @@ own_copy() {
     jq --raw-output 'if .found | not then "nothing" elif .record.tombstone then "tombstone" else .record.value | @base64d end'
 }
 
+# verify [OPTION...] succeeds if the copies of all keys are equal.
+verify() { java -jar "$jar" verify --url="$(address 1)" "$@"; }
+
 # expect RESULT COMMAND...
 expect() {
   local result
@@ -87,6 +90,7 @@ eventually 1 field 1 /debug/hints .targets.n2
 start 2
 expect pear own_copy 2 fruit
 expect 0 field 1 /debug/hints .count
+verify --wait=60
 echo "ok: a hint brings n2 the write that it has missed"
 
 crash 2
@@ -95,11 +99,13 @@ eventually 1 field 1 /debug/hints .targets.n2
 expect 200 status 1 '/admin/hints?target=n2' -X DELETE
 start 2
 expect pear own_copy 2 fruit
+! verify || fail "verify has not noticed the missed delete"
 for n in 1 2 3; do
   expect 200 status $n /admin/ae --header 'Content-Type: application/json' --data '{"enabled":true}'
 done
 eventually tombstone own_copy 2 fruit
 expect 404 status 2 '/kv/fruit?r=3&timeout=30000'
+verify --wait=60
 echo "ok: a deleted key stays deleted, although n2 has missed the delete"
 
 expect 204 status 1 '/kv/colour?w=3&timeout=30000' -X PUT --data blue
@@ -110,4 +116,5 @@ for n in 1 2 3; do
   expect blue own_copy $n colour
   expect tombstone own_copy $n fruit
 done
+verify --wait=60
 echo "ok: after a kill of all nodes, each one replays its log"

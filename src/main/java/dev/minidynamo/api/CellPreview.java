@@ -7,7 +7,9 @@ import dev.minidynamo.store.version.CellMerge;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 
 /**
  * A cell with only the beginning of each value, and with the versions that are needed to compare it
@@ -25,6 +27,9 @@ public record CellPreview(
      */
     public static final int MAX_CHARACTERS = 40;
 
+    /** The same limit for a terminal, of which a value may take a few lines. */
+    private static final int MAX_CHARACTERS_IN_TERMINAL = 200;
+
     /**
      * One value.
      *
@@ -37,23 +42,38 @@ public record CellPreview(
 
     /** Returns the preview of a cell, as a reader at {@code nowMillis} would see it. */
     public static CellPreview of(Cell cell, long nowMillis) {
-        Siblings siblings = Siblings.of(cell);
-        List<Cell.Live> shown = siblings.shownAt(nowMillis);
-        List<Value> values =
-                siblings.values().stream()
-                        .map(live -> value(live, live.isDeadAt(nowMillis), shown.contains(live)))
-                        .toList();
-        return new CellPreview(siblings.floor(), siblings.seen(), values, false);
+        return of(cell, nowMillis, MAX_CHARACTERS, ValueTextDecoder::decode);
     }
 
-    private static Value value(Cell.Live live, boolean expired, boolean shown) {
-        String text = expired ? null : ValueTextDecoder.decode(live.value(), live.contentType());
-        return new Value(
-                live.version(),
-                text == null ? null : ValueTextDecoder.truncate(text, MAX_CHARACTERS),
-                live.valueBytes(),
-                expired,
-                !expired && !shown);
+    /**
+     * Returns a preview for a terminal. Its values are longer, and keep their control characters,
+     * which the commands escape.
+     */
+    public static CellPreview forTerminal(Cell cell, long nowMillis) {
+        return of(
+                cell, nowMillis, MAX_CHARACTERS_IN_TERMINAL, ValueTextDecoder::decodeWithControls);
+    }
+
+    private static CellPreview of(
+            Cell cell,
+            long nowMillis,
+            int maxCharacters,
+            BiFunction<byte[], String, @Nullable String> decoder) {
+        Siblings siblings = Siblings.of(cell);
+        List<Cell.Live> shown = siblings.shownAt(nowMillis);
+        List<Value> values = new ArrayList<>();
+        for (Cell.Live live : siblings.values()) {
+            boolean expired = live.isDeadAt(nowMillis);
+            String text = expired ? null : decoder.apply(live.value(), live.contentType());
+            values.add(
+                    new Value(
+                            live.version(),
+                            text == null ? null : ValueTextDecoder.truncate(text, maxCharacters),
+                            live.valueBytes(),
+                            expired,
+                            !expired && !shown.contains(live)));
+        }
+        return new CellPreview(siblings.floor(), siblings.seen(), List.copyOf(values), false);
     }
 
     /** Returns the values that a reader gets. */
@@ -69,6 +89,16 @@ public record CellPreview(
     /** Whether merging {@code other} into this cell would change nothing. */
     public boolean includes(CellPreview other) {
         return CellMerge.includes(withoutContents(), other.withoutContents());
+    }
+
+    /** Whether one of the other copies or hints of the key replaces this one. */
+    public boolean isReplacedAmong(List<CellPreview> all) {
+        return all.stream().anyMatch(other -> other.includes(this) && !includes(other));
+    }
+
+    /** Whether this cell has a value, and none of the other copies or hints replaces it. */
+    public boolean hasValueAmong(List<CellPreview> all) {
+        return !alive().isEmpty() && !isReplacedAmong(all);
     }
 
     private Cell withoutContents() {

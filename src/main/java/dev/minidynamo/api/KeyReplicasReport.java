@@ -7,8 +7,30 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** {@code /debug/explain}: the nodes responsible for a key, and what each node stores of it. */
-public record KeyReplicasReport(@JsonUnwrapped KeyPlacement place, List<Replica> replicas) {
+/**
+ * {@code /debug/explain}: the nodes responsible for a key, and what each node stores of it.
+ *
+ * @param replicas the versions, for programs
+ * @param copies the same nodes with their values, as people see them; empty in the answer of a node
+ *     of an older release
+ */
+public record KeyReplicasReport(
+        @JsonUnwrapped KeyPlacement place, List<Replica> replicas, List<KeyCopy> copies) {
+
+    @SuppressWarnings("NullAway") // Jackson passes null for a missing list
+    public KeyReplicasReport {
+        // Throws if the JSON is of another kind.
+        replicas = List.copyOf(replicas);
+        copies = copies == null ? List.of() : copies;
+    }
+
+    /** Returns this report for a client that may not read values. */
+    public KeyReplicasReport withoutValues() {
+        return new KeyReplicasReport(
+                place,
+                replicas.stream().map(Replica::withoutValues).toList(),
+                copies.stream().map(KeyCopy::withoutValues).toList());
+    }
 
     /**
      * What one node stores of the key. {@code answer} is newest, stale, missing, refused or
@@ -31,6 +53,21 @@ public record KeyReplicasReport(@JsonUnwrapped KeyPlacement place, List<Replica>
         /** Creates the entry of a node that did not report what it stores. */
         public Replica(String node, String answer, String detail) {
             this(node, answer, null, null, null, null, null, null, null, null, detail);
+        }
+
+        private Replica withoutValues() {
+            return new Replica(
+                    node,
+                    answer,
+                    version,
+                    writer,
+                    writtenAtMillis,
+                    valueBytes,
+                    tombstone,
+                    deadSinceMillis,
+                    hints,
+                    /* siblings= */ null,
+                    detail);
         }
     }
 

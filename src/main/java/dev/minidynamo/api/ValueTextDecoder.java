@@ -23,10 +23,14 @@ public final class ValueTextDecoder {
      * include control characters other than tabs and line ends.
      */
     public static @Nullable String decode(byte[] value, @Nullable String contentType) {
+        String text = decodeWithControls(value, contentType);
+        return text == null || text.chars().anyMatch(ValueTextDecoder::isControl) ? null : text;
+    }
+
+    /** Like {@link #decode}, but also accepts control characters. */
+    public static @Nullable String decodeWithControls(byte[] value, @Nullable String contentType) {
         try {
-            Charset charset = charsetOf(contentType);
-            String text = charset.newDecoder().decode(ByteBuffer.wrap(value)).toString();
-            return text.chars().anyMatch(ValueTextDecoder::isControl) ? null : text;
+            return charsetOf(contentType).newDecoder().decode(ByteBuffer.wrap(value)).toString();
         } catch (CharacterCodingException | IllegalArgumentException notText) {
             return null;
         }

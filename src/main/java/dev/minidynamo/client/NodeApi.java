@@ -9,6 +9,7 @@ import dev.minidynamo.api.LocalCopiesReport;
 import dev.minidynamo.api.MembersReport;
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.api.RingReport;
+import dev.minidynamo.api.VerifyReport;
 import dev.minidynamo.client.NodeClient.Body;
 import dev.minidynamo.client.NodeClient.Response;
 import dev.minidynamo.store.model.NodeId;
@@ -46,6 +47,11 @@ public final class NodeApi {
         this.timeout = timeout;
     }
 
+    /** Returns the same routes with another timeout. */
+    public NodeApi withTimeout(Duration other) {
+        return new NodeApi(http, server, other);
+    }
+
     // ---- the state of a node
 
     public NodeResult<Response> health() {
@@ -64,6 +70,17 @@ public final class NodeApi {
     public NodeResult<KeyReplicasReport> replicas(EncodedKey key) {
         return withSecret(
                 "GET", "/debug/explain?key=" + key.encoded(), null, KeyReplicasReport.class);
+    }
+
+    /** Makes the node compare the copies of all members. */
+    public NodeResult<VerifyReport> verify() {
+        return withSecret("GET", "/debug/verify", null, VerifyReport.class);
+    }
+
+    /** Makes the node compare its own values with the copies of these members. */
+    public NodeResult<VerifyReport.Part> verifyPart(List<NodeId> members) {
+        String ids = members.stream().map(NodeId::value).collect(Collectors.joining(","));
+        return withSecret("GET", "/internal/verify?members=" + ids, null, VerifyReport.Part.class);
     }
 
     // ---- what a node stores

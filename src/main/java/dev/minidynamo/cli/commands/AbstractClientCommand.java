@@ -125,7 +125,7 @@ abstract class AbstractClientCommand implements Callable<Integer> {
         }
     }
 
-    private PrintWriter out() {
+    final PrintWriter out() {
         return Objects.requireNonNull(spec).commandLine().getOut();
     }
 

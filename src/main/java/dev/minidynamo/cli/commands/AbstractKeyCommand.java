@@ -1,7 +1,5 @@
 package dev.minidynamo.cli.commands;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.KeyHeaders;
 import dev.minidynamo.api.KeyLine;
@@ -13,10 +11,8 @@ import dev.minidynamo.config.CommandException;
 import dev.minidynamo.store.model.Key;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.web.util.UriUtils;
 
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 import java.nio.charset.StandardCharsets;
 import java.util.function.Predicate;
@@ -27,10 +23,7 @@ abstract class AbstractKeyCommand extends AbstractClientCommand {
     @Mixin final ClientOptions.OfKeys client = new ClientOptions.OfKeys();
     @Mixin final ClientOptions.Mode mode = new ClientOptions.Mode();
 
-    @Option(
-            names = "--encoded",
-            description = "The key is percent-encoded, as in a%%09b for a key with a tab.")
-    private boolean encoded;
+    @Mixin private final KeySpelling spelling = new KeySpelling();
 
     static byte[] utf8(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
@@ -42,14 +35,16 @@ abstract class AbstractKeyCommand extends AbstractClientCommand {
      * if it exists, and otherwise the unprintable key.
      */
     final byte[] listedKey(String text) {
-        byte[] unprintable = unprintableKey(text);
-        return unprintable == null || exists(literalKey(text)) ? literalKey(text) : unprintable;
+        byte[] unprintable = spelling.unprintable(text);
+        return unprintable == null || exists(spelling.literal(text))
+                ? spelling.literal(text)
+                : unprintable;
     }
 
     /** Like {@link #listedKey}, but fails if both keys exist. */
     final byte[] keyToDelete(String text) {
-        byte[] unprintable = unprintableKey(text);
-        return unprintable == null || exists(literalKey(text))
+        byte[] unprintable = spelling.unprintable(text);
+        return unprintable == null || exists(spelling.literal(text))
                 ? keyAsTyped(text, this::exists)
                 : unprintable;
     }
@@ -66,7 +61,7 @@ abstract class AbstractKeyCommand extends AbstractClientCommand {
      * which {@code isStored} holds.
      */
     final byte[] keyAsTyped(String text, Predicate<byte[]> isStored) {
-        byte[] unprintable = unprintableKey(text);
+        byte[] unprintable = spelling.unprintable(text);
         if (unprintable != null && isStored.test(unprintable)) {
             throw new CommandException(
                     ("\"%s\" has two meanings, so nothing was changed. Add --encoded, and write %s"
@@ -77,26 +72,7 @@ abstract class AbstractKeyCommand extends AbstractClientCommand {
                                     EncodedKey.encodeForPath(utf8(text)),
                                     EncodedKey.encodeForPath(unprintable)));
         }
-        return literalKey(text);
-    }
-
-    private byte @Nullable [] unprintableKey(String text) {
-        return encoded ? null : TerminalText.unprintableKey(text);
-    }
-
-    private byte[] literalKey(String text) {
-        if (!encoded) {
-            return utf8(text);
-        }
-        try {
-            // In ISO 8859-1, each character is one byte.
-            return UriUtils.decode(new String(utf8(text), ISO_8859_1), ISO_8859_1)
-                    .getBytes(ISO_8859_1);
-        } catch (IllegalArgumentException e) {
-            throw new CommandException(
-                    "with --encoded, each % must be followed by two hexadecimal digits; write a"
-                            + " percent sign as %25.");
-        }
+        return spelling.literal(text);
     }
 
     private boolean exists(byte[] key) {

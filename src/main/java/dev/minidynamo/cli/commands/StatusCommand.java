@@ -62,9 +62,6 @@ public final class StatusCommand extends AbstractRingCommand {
 
     private static final Duration ROUND_PAUSE = Duration.ofMillis(200);
 
-    /** The least time between two lines of progress, so that a falling count floods no log. */
-    private static final Duration PROGRESS_PAUSE = Duration.ofSeconds(2);
-
     /**
      * A column of the table that shows a part of a node's report.
      *
@@ -113,8 +110,7 @@ public final class StatusCommand extends AbstractRingCommand {
                             + " no hints wait. The exit status is 1 if this takes longer.")
     private @Nullable Integer waitSeconds;
 
-    private List<String> shownProgress = List.of();
-    private long nextProgressNanos = System.nanoTime();
+    private final WaitProgress progress = new WaitProgress(this::printError);
 
     @Override
     int run() {
@@ -152,7 +148,10 @@ public final class StatusCommand extends AbstractRingCommand {
                                     boolean ends =
                                             round.missing.isEmpty() || round.survey.isLockedOut();
                                     if (!ends && !json && seconds > 0) {
-                                        printProgress(withCauses(round.missing, round.survey));
+                                        progress.show(
+                                                String.join(
+                                                        " ",
+                                                        withCauses(round.missing, round.survey)));
                                     }
                                     return ends;
                                 });
@@ -163,14 +162,6 @@ public final class StatusCommand extends AbstractRingCommand {
 
     private Duration shortTimeout() {
         return isGiven("--timeout") ? nodes.timeout : SHORT_TIMEOUT;
-    }
-
-    private void printProgress(List<String> progress) {
-        if (!progress.equals(shownProgress) && System.nanoTime() - nextProgressNanos >= 0) {
-            printError("waiting: " + String.join(" ", progress));
-            shownProgress = progress;
-            nextProgressNanos = System.nanoTime() + PROGRESS_PAUSE.toNanos();
-        }
     }
 
     /** Adds why members that run do not reach each other or this command. */
@@ -354,14 +345,14 @@ public final class StatusCommand extends AbstractRingCommand {
         for (Map<String, @Nullable Object> row : rows) {
             Map<String, @Nullable Object> shown = new LinkedHashMap<>(row);
             shown.put("url", Member.shown(String.valueOf(row.get("url"))));
-            String progress = "";
+            String lag = "";
             if (shown.remove(CATCHING_UP) instanceof CatchUp catchUp) {
                 shown.put("state", NodeLag.CATCHING_UP);
-                progress = "  " + catchUp.text();
+                lag = "  " + catchUp.text();
             }
             Object[] cells =
                     shown.values().stream().map(cell -> cell == null ? "-" : cell).toArray();
-            printEscaped(format.formatted(cells) + progress.stripTrailing());
+            printEscaped(format.formatted(cells) + lag.stripTrailing());
         }
     }
 }

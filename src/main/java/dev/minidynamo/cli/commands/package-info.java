@@ -1,5 +1,6 @@
 /**
- * The client commands: put, get, delete, explain, export, import, status, nodes, scenario, bench.
+ * The client commands: put, get, delete, explain, export, import, status, verify, log, nodes,
+ * scenario, bench.
  */
 @NullMarked
 package dev.minidynamo.cli.commands;

@@ -75,6 +75,9 @@ public final class CommandErrorPrinter
             case "watch" -> "get KEY --watch";
             case "version" -> "--version";
             case "member", "members" -> "nodes";
+            case "hints" ->
+                    "status, which counts the hints, or explain KEY, which shows those of a key";
+            case "ring" -> "nodes, which lists the members, or a node's route /debug/ring";
             case "ping", "info", "health", "endpoint" -> "status";
             case "kill", "restart", "pause", "resume", "split", "heal" -> "fault " + word;
             default -> null;

@@ -11,10 +11,12 @@ import dev.minidynamo.cli.commands.FaultCommand;
 import dev.minidynamo.cli.commands.GetCommand;
 import dev.minidynamo.cli.commands.ImportCommand;
 import dev.minidynamo.cli.commands.ListCommand;
+import dev.minidynamo.cli.commands.LogCommand;
 import dev.minidynamo.cli.commands.NodesCommand;
 import dev.minidynamo.cli.commands.PutCommand;
 import dev.minidynamo.cli.commands.ScenarioCommand;
 import dev.minidynamo.cli.commands.StatusCommand;
+import dev.minidynamo.cli.commands.VerifyCommand;
 import dev.minidynamo.cli.launch.ArgumentCharsetDecoder;
 import dev.minidynamo.cli.launch.OptimisingCompilerSwitch;
 import dev.minidynamo.cli.launch.ProcessKind;
@@ -78,6 +80,8 @@ public final class MainCommand extends AbstractServerCommand {
                     ExportCommand.class,
                     ImportCommand.class,
                     StatusCommand.class,
+                    VerifyCommand.class,
+                    LogCommand.class,
                     NodesCommand.class,
                     FaultCommand.class,
                     ScenarioCommand.class,

@@ -1,6 +1,8 @@
 package dev.minidynamo.dashboard.bigscreen;
 
+import dev.minidynamo.api.CopyState;
 import dev.minidynamo.api.EncodedKey;
+import dev.minidynamo.api.KeyCopy;
 import dev.minidynamo.api.LocalCopiesReport.Change;
 import dev.minidynamo.api.ScenarioKeyNames;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
@@ -9,11 +11,9 @@ import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeStart;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison.Holding;
-import dev.minidynamo.dashboard.copies.KeyCopyComparison.State;
 import dev.minidynamo.dashboard.live.ClusterHeadline;
 import dev.minidynamo.dashboard.live.KeyCopiesTable;
 import dev.minidynamo.dashboard.live.KeyCopiesTable.CopyCell;
-import dev.minidynamo.dashboard.live.KeyCopiesTable.HintTag;
 import dev.minidynamo.dashboard.live.KeyCopiesTable.KeyRow;
 import dev.minidynamo.dashboard.scenario.ScenarioStory;
 import dev.minidynamo.store.model.ClusterConfig;
@@ -63,7 +63,7 @@ public record BigScreen(
      * @param hints the hints that the node keeps for this key. Hints with the same values are shown
      *     as one tag with several targets
      */
-    public record KeyOnCard(String label, CopyCell cell, String note, List<HintTag> hints) {}
+    public record KeyOnCard(String label, CopyCell cell, String note, List<KeyCopy.Hint> hints) {}
 
     /**
      * Returns the screen for the {@code chosen} key. If that is null, the screen follows the most
@@ -236,7 +236,7 @@ public record BigScreen(
 
     private static String note(CopyCell cell, Holding holding) {
         Change change = holding.change();
-        boolean current = holding.state() == State.CURRENT && cell.place() > 0 && !cell.stale();
+        boolean current = holding.state() == CopyState.CURRENT && cell.place() > 0 && !cell.stale();
         return current && change != null ? KeyCopiesTable.repair(change) : cell.note();
     }
 

@@ -3,6 +3,7 @@ package dev.minidynamo.dashboard.bigscreen;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.minidynamo.api.ExplainResponse;
+import dev.minidynamo.api.ValueLabel;
 import dev.minidynamo.api.ValueTextDecoder;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.console.ConsoleForm;
@@ -13,7 +14,6 @@ import dev.minidynamo.dashboard.console.ResponseExplainer;
 import dev.minidynamo.dashboard.console.ResponseExplainer.UnseenPut;
 import dev.minidynamo.dashboard.console.ResponseExplanation;
 import dev.minidynamo.dashboard.console.ResponseExplanation.Outcome;
-import dev.minidynamo.dashboard.live.ValueLabel;
 import dev.minidynamo.store.model.Key;
 
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package dev.minidynamo.dashboard.bigscreen;
 
 import dev.minidynamo.api.ExplainResponse;
+import dev.minidynamo.api.ValueLabel;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.console.ConsoleForm;
 import dev.minidynamo.dashboard.console.ResponseExplainer.UnseenPut;
-import dev.minidynamo.dashboard.live.ValueLabel;
 import dev.minidynamo.process.ProcessState;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswer;
 import dev.minidynamo.store.model.Key;

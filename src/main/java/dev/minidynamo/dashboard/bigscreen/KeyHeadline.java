@@ -3,12 +3,12 @@ package dev.minidynamo.dashboard.bigscreen;
 import static dev.minidynamo.dashboard.cluster.DisplayFormat.list;
 
 import dev.minidynamo.api.CellPreview;
+import dev.minidynamo.api.CopyState;
 import dev.minidynamo.api.LocalCopiesReport.Hint;
+import dev.minidynamo.api.ValueLabel;
 import dev.minidynamo.dashboard.cluster.NetworkSplit;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison.Holding;
-import dev.minidynamo.dashboard.copies.KeyCopyComparison.State;
-import dev.minidynamo.dashboard.live.ValueLabel;
 import dev.minidynamo.store.model.Version;
 
 import org.jspecify.annotations.Nullable;
@@ -32,11 +32,11 @@ record KeyHeadline(String label, KeyCopyComparison copies, @Nullable NetworkSpli
         if (!behind.isEmpty()) {
             return lacking(behind);
         }
-        if (!owners(holding -> holding.state() == State.PENDING).isEmpty()) {
+        if (!owners(holding -> holding.state() == CopyState.PENDING).isEmpty()) {
             return "A write of " + label + " is on its way.";
         }
         return copies.holdings().stream()
-                .filter(holding -> holding.state() == State.CURRENT)
+                .filter(holding -> holding.state() == CopyState.CURRENT)
                 .filter(holding -> copies.owners().contains(holding.node()))
                 .map(Holding::copy)
                 .filter(Objects::nonNull)
@@ -106,7 +106,7 @@ record KeyHeadline(String label, KeyCopyComparison copies, @Nullable NetworkSpli
             return "%s keeps %s values until a client merges them."
                     .formatted(label, values == 2 ? "both" : "all " + values);
         }
-        List<String> current = owners(holding -> holding.state() == State.CURRENT);
+        List<String> current = owners(holding -> holding.state() == CopyState.CURRENT);
         return "%s %s the newest value of %s."
                 .formatted(list(current), current.size() == 1 ? "has" : "have", label);
     }

@@ -1,5 +1,6 @@
 package dev.minidynamo.dashboard.cluster;
 
+import dev.minidynamo.api.ByteSize;
 import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.ScenarioKeyNames;
 
@@ -87,16 +88,7 @@ public final class DisplayFormat {
 
     /** Formats a number of bytes: 812 B, 1.4 KiB, 3.0 MiB. */
     public static String bytes(long bytes) {
-        if (bytes < 1024) {
-            return bytes + " B";
-        }
-        double size = bytes / 1024.0;
-        if (size < 1024) {
-            return String.format(Locale.ROOT, "%.1f KiB", size);
-        }
-        return size < 1024 * 1024
-                ? String.format(Locale.ROOT, "%.1f MiB", size / 1024)
-                : String.format(Locale.ROOT, "%.1f GiB", size / 1024 / 1024);
+        return ByteSize.format(bytes);
     }
 
     /** Formats a duration in microseconds: 0.8 ms, 12 ms, 1.2 s. */

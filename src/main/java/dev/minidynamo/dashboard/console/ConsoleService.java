@@ -4,7 +4,6 @@ import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.HintPage;
 import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.api.KeyLine;
-import dev.minidynamo.api.KeyReplicasReport;
 import dev.minidynamo.client.ClientException;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.Server;
@@ -99,17 +98,6 @@ public class ConsoleService {
                 .findFirst()
                 .map(other -> " Try through " + other + ".")
                 .orElse("");
-    }
-
-    /** Makes one node ask the others what they store of a key. */
-    public KeyReplicasReport lookup(EncodedKey key) throws IOException {
-        List<NodeSnapshot> nodes = poller.snapshot().nodesToAsk();
-        if (nodes.isEmpty()) {
-            throw new IOException("No node answers.");
-        }
-        return http.at(nodes.getFirst().server(), QUERY_TIMEOUT)
-                .replicas(key)
-                .orThrow(IOException::new);
     }
 
     /** Returns a page of the hints that {@code node} keeps for {@code target}. */

@@ -31,8 +31,8 @@ class DebugRoutesController {
         throw new ResponseStatusException(
                 HttpStatus.NOT_FOUND,
                 "This is the dashboard. The routes /debug/hints, /debug/ae, /debug/persist,"
-                        + " /debug/explain/{key}, /debug/ring, /debug/tombstones and /debug/status"
-                        + " belong to the nodes. Ask one of them: "
+                        + " /debug/explain/{key}, /debug/ring, /debug/tombstones, /debug/status and"
+                        + " /debug/verify belong to the nodes. Ask one of them: "
                         + String.join(", ", nodes));
     }
 }

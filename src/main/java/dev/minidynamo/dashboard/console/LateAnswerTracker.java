@@ -1,9 +1,9 @@
 package dev.minidynamo.dashboard.console;
 
+import dev.minidynamo.api.CopyState;
 import dev.minidynamo.api.LocalCopiesReport.Change;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison.Holding;
-import dev.minidynamo.dashboard.copies.KeyCopyComparison.State;
 import dev.minidynamo.dashboard.copies.LatestNodeCopiesReport;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.Request.Cause;
@@ -62,7 +62,7 @@ public final class LateAnswerTracker {
             return report.isCurrent()
                     && delay >= 0
                     && delay <= MAX_DELAY_MILLIS
-                    && holding.state() == State.CURRENT
+                    && holding.state() == CopyState.CURRENT
                     && (reads || change == null || change.cause() == Cause.CLIENT);
         }
     }

@@ -2,10 +2,10 @@ package dev.minidynamo.dashboard.console;
 
 import dev.minidynamo.api.ExplainResponse;
 import dev.minidynamo.api.RequestOutcome;
+import dev.minidynamo.api.ValueLabel;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.console.ResponseExplanation.Outcome;
 import dev.minidynamo.dashboard.console.ResponseFacts.MissedWrite;
-import dev.minidynamo.dashboard.live.ValueLabel;
 
 import org.springframework.util.StringUtils;
 

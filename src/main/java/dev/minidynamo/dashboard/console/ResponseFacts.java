@@ -4,11 +4,11 @@ import dev.minidynamo.api.CellPreview;
 import dev.minidynamo.api.ExplainResponse;
 import dev.minidynamo.api.ExplainResponse.Replica;
 import dev.minidynamo.api.RequestOutcome;
+import dev.minidynamo.api.ValueLabel;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NetworkSplit;
 import dev.minidynamo.dashboard.console.ResponseExplainer.UnseenPut;
 import dev.minidynamo.dashboard.console.ResponseExplanation.Outcome;
-import dev.minidynamo.dashboard.live.ValueLabel;
 
 import java.util.Comparator;
 import java.util.List;

@@ -3,9 +3,12 @@ package dev.minidynamo.dashboard.copies;
 import static dev.minidynamo.dashboard.copies.LatestNodeCopiesReport.NONE;
 
 import dev.minidynamo.api.CellPreview;
+import dev.minidynamo.api.CopyState;
+import dev.minidynamo.api.KeyCopy;
 import dev.minidynamo.api.LocalCopiesReport.Change;
 import dev.minidynamo.api.LocalCopiesReport.Hint;
 import dev.minidynamo.api.LocalCopiesReport.KeyState;
+import dev.minidynamo.api.ValueLabel;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Request.Cause;
@@ -34,37 +37,16 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
      */
     static final long WRITE_MILLIS = 2_000;
 
-    /** How a node's copy compares with the others. */
-    public enum State {
-        /** It includes every known write. */
-        CURRENT,
-        /** Another copy or a hint replaces it. */
-        OLD,
-        /**
-         * The copy lacks a write, but has another write that the others lack. This happens only in
-         * a cart.
-         */
-        CONCURRENT,
-        /** The node owns the key and has no copy, although there is a value elsewhere. */
-        MISSING,
-        /** The node lacks a write that was made a moment ago, and that is probably on its way. */
-        PENDING,
-        /** The node has no copy and needs none. */
-        ABSENT,
-        UNREADABLE,
-        UNKNOWN
-    }
-
     /** The copy and the hints of one node. */
     public record Holding(
             NodeId node,
-            State state,
+            CopyState state,
             @Nullable CellPreview copy,
             @Nullable Change change,
             List<Hint> hints) {
 
         public boolean lacksWrite() {
-            return state == State.OLD || state == State.CONCURRENT || state == State.MISSING;
+            return state.lacksWrite();
         }
 
         /** Returns the copy and the cells of the hints. */
@@ -81,10 +63,10 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
             KeyState keyState =
                     copies.keys()
                             .getOrDefault(key, new KeyState(key.bytes(), null, null, List.of()));
-            State state =
+            CopyState state =
                     copies.knows(key)
-                            ? compare(keyState.copy(), owners.contains(node), cells)
-                            : State.UNKNOWN;
+                            ? CopyState.of(keyState.copy(), owners.contains(node), cells)
+                            : CopyState.UNKNOWN;
             holdings.add(
                     new Holding(node, state, keyState.copy(), keyState.change(), keyState.hints()));
         });
@@ -114,7 +96,7 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
                     pending
                             ? new Holding(
                                     holding.node,
-                                    State.PENDING,
+                                    CopyState.PENDING,
                                     holding.copy,
                                     holding.change,
                                     holding.hints)
@@ -171,33 +153,28 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
         return cells;
     }
 
-    private static State compare(@Nullable CellPreview copy, boolean owner, List<CellPreview> all) {
-        if (copy == null) {
-            // The nodes remove a tombstone one after the other, so a missing tombstone does not
-            // count as a missing write.
-            boolean needed = owner && all.stream().anyMatch(cell -> hasValue(cell, all));
-            return needed ? State.MISSING : State.ABSENT;
-        }
-        if (copy.unreadable()) {
-            return State.UNREADABLE;
-        }
-        if (all.stream().allMatch(copy::includes)) {
-            return State.CURRENT;
-        }
-        return isReplaced(copy, all) ? State.OLD : State.CONCURRENT;
+    /**
+     * Describes what a node has, for the pages.
+     *
+     * @param cart whether each value is listed with its own version
+     */
+    public KeyCopy describe(Holding holding, boolean cart) {
+        List<KeyCopy.Hint> hints = holding.hints.stream().map(this::describe).toList();
+        return KeyCopy.of(holding.node, owners, holding.state, holding.copy, cart, hints);
     }
 
-    private static boolean hasValue(CellPreview cell, List<CellPreview> all) {
-        return !cell.alive().isEmpty() && !isReplaced(cell, all);
-    }
-
-    private static boolean isReplaced(CellPreview cell, List<CellPreview> all) {
-        return all.stream().anyMatch(other -> other.includes(cell) && !cell.includes(other));
+    private KeyCopy.Hint describe(Hint hint) {
+        CellPreview cell = hint.cell();
+        return new KeyCopy.Hint(
+                hint.target().value(),
+                ValueLabel.of(cell),
+                KeyCopy.Written.of(cell.version()),
+                isReplaced(cell));
     }
 
     /** Whether another copy or hint replaces this one. */
     public boolean isReplaced(CellPreview cell) {
-        return !cell.unreadable() && isReplaced(cell, readableCells());
+        return !cell.unreadable() && cell.isReplacedAmong(readableCells());
     }
 
     private List<CellPreview> readableCells() {
@@ -235,17 +212,17 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
      */
     public boolean mayHaveValue() {
         List<CellPreview> cells = readableCells();
-        return cells.stream().anyMatch(cell -> hasValue(cell, cells))
+        return cells.stream().anyMatch(cell -> cell.hasValueAmong(cells))
                 || holdings.stream()
                         .filter(holding -> owners.contains(holding.node))
                         .map(Holding::state)
-                        .anyMatch(state -> state == State.UNKNOWN || state == State.UNREADABLE);
+                        .anyMatch(CopyState::isUncertain);
     }
 
     /** Whether the newest known write of the key is a delete, or has expired. */
     public boolean isGone() {
         List<CellPreview> cells = readableCells();
-        return !cells.isEmpty() && cells.stream().noneMatch(cell -> hasValue(cell, cells));
+        return !cells.isEmpty() && cells.stream().noneMatch(cell -> cell.hasValueAmong(cells));
     }
 
     /** Whether no node is known to have a copy or a hint. */

@@ -1,16 +1,18 @@
 package dev.minidynamo.dashboard.live;
 
 import dev.minidynamo.api.CellPreview;
+import dev.minidynamo.api.CopyState;
 import dev.minidynamo.api.EncodedKey;
+import dev.minidynamo.api.KeyCopy;
 import dev.minidynamo.api.LocalCopiesReport;
 import dev.minidynamo.api.LocalCopiesReport.Change;
+import dev.minidynamo.api.ValueLabel;
 import dev.minidynamo.api.VisibleKeyText;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison.Holding;
-import dev.minidynamo.dashboard.copies.KeyCopyComparison.State;
 import dev.minidynamo.dashboard.copies.LatestNodeCopiesReport;
 import dev.minidynamo.dashboard.copies.TrafficKeys;
 import dev.minidynamo.store.model.Key;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -89,44 +92,65 @@ public record KeyCopiesTable(
     }
 
     /**
-     * What one node has of one key.
+     * A cell of the table.
      *
-     * @param place the node's place in the key's preference list, from 1; 0 if it is no owner
+     * @param example whether the cell only marks an owner of the example key
      * @param stale whether the node does not answer, so that this is what it had last
-     * @param note the state in words, unless the copy is current
      * @param why the reason for a recent change, or an empty text
      */
-    public record CopyCell(
-            String node,
-            String state,
-            int place,
-            boolean stale,
-            List<ValueLabel> values,
-            String note,
-            String why,
-            List<HintTag> hints) {
+    public record CopyCell(KeyCopy copy, boolean example, boolean stale, String why) {
+
+        public String node() {
+            return copy.node();
+        }
+
+        public int place() {
+            return copy.place();
+        }
+
+        public List<ValueLabel> values() {
+            return copy.values();
+        }
+
+        public List<KeyCopy.Hint> hints() {
+            return copy.hints();
+        }
+
+        public String state() {
+            return example ? "example" : copy.state().id();
+        }
+
+        /**
+         * Returns the state in words, unless the copy is current or a write is just arriving.
+         *
+         * <p>Every node that does not own the key is one of its fallbacks, but the note says
+         * "fallback" only while the node keeps a hint. The hint does not tell whether the node has
+         * stood in for an owner, or has coordinated a strict write.
+         */
+        public String note() {
+            if (example) {
+                return "owner";
+            }
+            if (!copy.owner()) {
+                return hints().isEmpty() ? "not an owner" : "fallback";
+            }
+            return copy.state() == CopyState.PENDING ? "" : copy.state().note();
+        }
 
         /**
          * Returns the hints, combining those with the same values into one tag with several
          * targets.
          */
-        public List<HintTag> joinedHints() {
-            Map<HintTag, List<String>> targets = new LinkedHashMap<>();
-            for (HintTag hint : hints) {
-                targets.computeIfAbsent(hint.withTarget(""), _ -> new ArrayList<>())
-                        .add(hint.target());
+        public List<KeyCopy.Hint> joinedHints() {
+            Map<List<?>, KeyCopy.Hint> joined = new LinkedHashMap<>();
+            Map<List<?>, List<String>> targets = new HashMap<>();
+            for (KeyCopy.Hint hint : hints()) {
+                List<?> shown = List.of(hint.values(), hint.old());
+                List<String> same = targets.computeIfAbsent(shown, _ -> new ArrayList<>());
+                same.add(hint.target());
+                joined.put(shown, hint.withTarget(DisplayFormat.list(same)));
             }
-            return targets.entrySet().stream()
-                    .map(same -> same.getKey().withTarget(DisplayFormat.list(same.getValue())))
-                    .toList();
-        }
-    }
-
-    /** A hint; {@code old} says whether a later write has replaced its values. */
-    public record HintTag(String target, List<ValueLabel> values, boolean old) {
-
-        private HintTag withTarget(String other) {
-            return new HintTag(other, values, old);
+            return List.copyOf(joined.values());
         }
     }
 
@@ -230,19 +254,12 @@ public record KeyCopiesTable(
     /** Returns a row that names the owners of a key, and says nothing about their copies. */
     private static KeyRow example(ClusterSnapshot snapshot) {
         List<NodeId> owners = snapshot.ring().owners(EXAMPLE);
-        List<CopyCell> cells = new ArrayList<>();
-        for (NodeId owner : owners) {
-            cells.add(
-                    new CopyCell(
-                            owner.value(),
-                            "example",
-                            cells.size() + 1,
-                            false,
-                            List.of(),
-                            "owner",
-                            "",
-                            List.of()));
-        }
+        List<CopyCell> cells =
+                owners.stream()
+                        .map(owner -> KeyCopy.unreported(owner, owners, CopyState.UNKNOWN))
+                        .map(copy ->
+                                new CopyCell(copy, /* example= */ true, /* stale= */ false, ""))
+                        .toList();
         return new KeyRow(
                 EncodedKey.of(EXAMPLE),
                 "example: " + EXAMPLE,
@@ -380,43 +397,11 @@ public record KeyCopiesTable(
 
     private static CopyCell cell(ClusterSnapshot snapshot, KeyCopyComparison key, Holding holding) {
         boolean current = snapshot.copies().of(holding.node()).isCurrent();
-        int place = key.owners().indexOf(holding.node()) + 1;
-        CellPreview copy = holding.copy();
         return new CopyCell(
-                holding.node().value(),
-                lowerCase(holding.state()),
-                place,
-                !current,
-                copy == null ? List.of() : ValueLabel.of(copy),
-                place == 0 ? noteOfOtherNode(holding) : note(holding.state()),
-                current ? why(holding.change()) : "",
-                holding.hints().stream()
-                        .map(hint ->
-                                new HintTag(
-                                        hint.target().value(),
-                                        ValueLabel.of(hint.cell()),
-                                        key.isReplaced(hint.cell())))
-                        .toList());
-    }
-
-    /**
-     * Returns the note for a node that does not own the key. Every such node is one of the key's
-     * fallbacks, but the note says "fallback" only while the node keeps a hint. The hint does not
-     * tell whether the node has stood in for an owner, or has coordinated a strict write.
-     */
-    private static String noteOfOtherNode(Holding holding) {
-        return holding.hints().isEmpty() ? "not an owner" : "fallback";
-    }
-
-    private static String note(State state) {
-        return switch (state) {
-            case CURRENT, PENDING, UNREADABLE -> "";
-            case OLD -> "old";
-            case CONCURRENT -> "incomplete";
-            case MISSING -> "missing";
-            case ABSENT -> "no copy";
-            case UNKNOWN -> "unknown";
-        };
+                key.describe(holding, /* cart= */ false),
+                /* example= */ false,
+                /* stale= */ !current,
+                current ? why(holding.change()) : "");
     }
 
     private static String why(@Nullable Change change) {

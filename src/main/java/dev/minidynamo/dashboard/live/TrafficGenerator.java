@@ -1,6 +1,7 @@
 package dev.minidynamo.dashboard.live;
 
 import dev.minidynamo.api.KeyLine;
+import dev.minidynamo.api.ValueLabel;
 import dev.minidynamo.client.ClientException;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;

@@ -8,7 +8,9 @@ import dev.minidynamo.config.Settings;
 import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.http.ResponseJson;
-import dev.minidynamo.server.kv.ExplainResponseBuilder;
+import dev.minidynamo.server.inspect.ClusterVerifier;
+import dev.minidynamo.server.inspect.KeyInspector;
+import dev.minidynamo.server.inspect.ValueAccess;
 import dev.minidynamo.server.metrics.ReadinessCheck;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeStatus;
@@ -19,8 +21,6 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.LinkFaults;
-import dev.minidynamo.store.protocol.Reply;
-import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.ring.Vnode;
 import dev.minidynamo.web.ApiOptions;
@@ -39,7 +39,7 @@ import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.function.Supplier;
 
 /** {@code /debug}: the internal state of one node. */
 @RestController
@@ -49,12 +49,6 @@ final class DebugController {
     private static final String EXPLAIN_PATH = "/debug/explain/";
     private static final String PRETTY = "pretty";
 
-    /**
-     * How long to wait for the replicas; the same as the default timeout of a read. A replica that
-     * takes longer is shown as unreachable.
-     */
-    private static final long INSPECT_TIMEOUT_MILLIS = 2_000;
-
     private final BuildVersion build = BuildVersion.ofThisProgram();
     private final EventLoopCaller loopCaller;
     private final Node node;
@@ -63,6 +57,8 @@ final class DebugController {
     private final Settings settings;
     private final ReadinessCheck readiness;
     private final LocalNodeRingView ringView;
+    private final KeyInspector inspector;
+    private final ClusterVerifier verifier;
 
     DebugController(
             EventLoopCaller loopCaller,
@@ -71,7 +67,9 @@ final class DebugController {
             ApiOptions options,
             Settings settings,
             ReadinessCheck readiness,
-            LocalNodeRingView ringView) {
+            LocalNodeRingView ringView,
+            KeyInspector inspector,
+            ClusterVerifier verifier) {
         this.loopCaller = loopCaller;
         this.node = node;
         this.linkFaults = linkFaults;
@@ -79,15 +77,29 @@ final class DebugController {
         this.settings = settings;
         this.readiness = readiness;
         this.ringView = ringView;
+        this.inspector = inspector;
+        this.verifier = verifier;
     }
 
-    /** Returns an answer as JSON, even if the client does not accept JSON. */
-    private static ResponseEntity<byte[]> json(RawRequest request, Object answer) {
+    /** Answers a route whose only parameter is {@code pretty}. */
+    private static ResponseEntity<byte[]> json(RawRequest request, Supplier<Object> answer) {
+        return json(request, List.of(PRETTY), answer);
+    }
+
+    /**
+     * Returns an answer as JSON, even if the client does not accept JSON. Refuses a request with
+     * other parameters before any work is done.
+     */
+    private static ResponseEntity<byte[]> json(
+            RawRequest request, List<String> parameters, Supplier<Object> supplier) {
+        request.query().accept(parameters);
+        boolean indented = isForPerson(request);
+        Object answer = supplier.get();
         return ResponseEntity.ok()
                 .contentType(MediaType.APPLICATION_JSON)
                 .varyBy(HttpHeaders.ACCEPT)
                 .body(
-                        isForPerson(request)
+                        indented
                                 ? ResponseJson.indented(answer).getBytes(StandardCharsets.UTF_8)
                                 : ResponseJson.MAPPER.writeValueAsBytes(answer));
     }
@@ -99,9 +111,17 @@ final class DebugController {
     private static boolean isForPerson(RawRequest request) {
         String pretty = request.query().text(PRETTY);
         String accept = request.headers().get(HttpHeaders.ACCEPT);
-        return pretty == null
-                ? accept != null && isOfBrowser(accept)
-                : !pretty.matches("(?i)false|0");
+        if (pretty == null) {
+            return accept != null && isOfBrowser(accept);
+        }
+        return switch (pretty.toLowerCase(Locale.ROOT)) {
+            case "", "true", "1" -> true;
+            case "false", "0" -> false;
+            default ->
+                    throw ProblemException.badRequest(
+                            "pretty is \"%s\"; it must be true or false"
+                                    .formatted(ProblemException.excerpt(pretty)));
+        };
     }
 
     /**
@@ -119,7 +139,7 @@ final class DebugController {
         File folder = settings.dataOf(node.options().self()).toFile();
         NodeReport.DiskSpace disk =
                 new NodeReport.DiskSpace(folder.getUsableSpace(), folder.getTotalSpace());
-        return json(request, loopCaller.call(() -> report(disk)));
+        return json(request, () -> loopCaller.call(() -> report(disk)));
     }
 
     /** Runs on the event loop, so that all fields describe the same moment. */
@@ -154,29 +174,38 @@ final class DebugController {
 
     @GetMapping("/hints")
     ResponseEntity<byte[]> hints(RawRequest request) {
+        if (request.query().bytes("key") != null) {
+            throw ProblemException.badRequest(
+                    "this route counts the hints of all keys; /debug/explain?key= shows the hints"
+                            + " of one key");
+        }
         return json(
-                request, DebugResponseBuilder.hints(loopCaller.call(() -> node.hints().status())));
+                request,
+                () -> DebugResponseBuilder.hints(loopCaller.call(() -> node.hints().status())));
     }
 
     @GetMapping("/ae")
     ResponseEntity<byte[]> antiEntropy(RawRequest request) {
         return json(
                 request,
-                DebugResponseBuilder.antiEntropy(
-                        loopCaller.call(() -> node.antiEntropy().status())));
+                () ->
+                        DebugResponseBuilder.antiEntropy(
+                                loopCaller.call(() -> node.antiEntropy().status())));
     }
 
     @GetMapping("/persist")
     ResponseEntity<byte[]> persistence(RawRequest request) {
         return json(
                 request,
-                DebugResponseBuilder.persistence(
-                        loopCaller.call(() -> node.store().status()), node.options().store()));
+                () ->
+                        DebugResponseBuilder.persistence(
+                                loopCaller.call(() -> node.store().status()),
+                                node.options().store()));
     }
 
     @GetMapping("/tombstones")
     ResponseEntity<byte[]> tombstones(RawRequest request) {
-        return json(request, loopCaller.call(() -> node.reaper().status()));
+        return json(request, () -> loopCaller.call(() -> node.reaper().status()));
     }
 
     @GetMapping("/ring")
@@ -187,21 +216,24 @@ final class DebugController {
         FailureDetectorStatus peers = loopCaller.call(node::status).failureDetector();
         return json(
                 request,
-                new RingReport(
-                        config.cluster(),
-                        members.changes(),
-                        members.leaving(),
-                        members.membersFromFile(),
-                        Long.toHexString(ring.fingerprint()),
-                        config.n(),
-                        config.r(),
-                        config.w(),
-                        Ring.PARTITIONS,
-                        config.vnodes(),
-                        config.siblings(),
-                        node.options().self(),
-                        config.nodes().stream().map(member -> view(ring, member, peers)).toList(),
-                        ring.vnodes().stream().map(DebugController::view).toList()));
+                () ->
+                        new RingReport(
+                                config.cluster(),
+                                members.changes(),
+                                members.leaving(),
+                                members.membersFromFile(),
+                                Long.toHexString(ring.fingerprint()),
+                                config.n(),
+                                config.r(),
+                                config.w(),
+                                Ring.PARTITIONS,
+                                config.vnodes(),
+                                config.siblings(),
+                                node.options().self(),
+                                config.nodes().stream()
+                                        .map(member -> view(ring, member, peers))
+                                        .toList(),
+                                ring.vnodes().stream().map(DebugController::view).toList()));
     }
 
     private static RingReport.Node view(Ring ring, Member member, FailureDetectorStatus peers) {
@@ -216,35 +248,33 @@ final class DebugController {
 
     @GetMapping("/explain/**")
     ResponseEntity<byte[]> explain(RawRequest request) {
-        return explain(request, UriKeyParser.fromPath(request.path(), EXPLAIN_PATH));
+        Key key = UriKeyParser.fromPath(request.path(), EXPLAIN_PATH);
+        return json(request, () -> explain(request, key));
     }
 
     @GetMapping("/explain")
     ResponseEntity<byte[]> explainParameter(RawRequest request) {
-        byte[] key = request.query().accept(List.of("key", PRETTY)).bytes("key");
+        return json(request, List.of("key", PRETTY), () -> explain(request, keyOf(request)));
+    }
+
+    private static Key keyOf(RawRequest request) {
+        byte[] key = request.query().bytes("key");
         if (key == null) {
             throw ProblemException.badRequest(
                     "the key is missing; use /debug/explain/{key} or /debug/explain?key=");
         }
-        return explain(request, UriKeyParser.of(key));
+        return UriKeyParser.of(key);
     }
 
-    private ResponseEntity<byte[]> explain(RawRequest request, Key key) {
-        Map<NodeId, Reply> answers = askAll(new Request.Inspect(key));
-        Map<NodeId, Reply> copies =
-                node.ring().keepsSiblings(key)
-                        ? askAll(new Request.Read(key, null, false))
-                        : Map.of();
+    private KeyReplicasReport explain(RawRequest request, Key key) {
+        KeyReplicasReport report = inspector.report(key);
+        return ValueAccess.isGranted(options.access(), request) ? report : report.withoutValues();
+    }
+
+    @GetMapping("/verify")
+    ResponseEntity<byte[]> verify(RawRequest request) {
+        boolean withValues = ValueAccess.isGranted(options.access(), request);
         return json(
-                request,
-                new KeyReplicasReport(
-                        ExplainResponseBuilder.placement(node.ring(), key),
-                        new KeyReplicasReportBuilder(answers, copies).replicas()));
-    }
-
-    private Map<NodeId, Reply> askAll(Request request) {
-        return loopCaller.await(done ->
-                node.coordinator()
-                        .askAll(node.ring().nodes(), request, INSPECT_TIMEOUT_MILLIS, done));
+                request, () -> withValues ? verifier.verify() : verifier.verify().withoutValues());
     }
 }

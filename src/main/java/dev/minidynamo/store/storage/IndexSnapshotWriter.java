@@ -87,7 +87,7 @@ final class IndexSnapshotWriter {
     }
 
     static String path(StoreOptions options) {
-        return options.log().directory() + "/snapshot";
+        return options.log().directory() + "/" + IndexSnapshotFormat.FILE_NAME;
     }
 
     StoreStatus.Snapshot status() {

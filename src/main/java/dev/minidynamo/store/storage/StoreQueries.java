@@ -7,6 +7,7 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.index.IndexChangeListener;
+import dev.minidynamo.store.storage.index.IndexEntry;
 import dev.minidynamo.store.storage.index.IndexEntryPage;
 import dev.minidynamo.store.storage.index.KeyFolderCounter;
 import dev.minidynamo.store.storage.index.KeyFolderPage;
@@ -54,6 +55,17 @@ public final class StoreQueries {
     /** Returns the undamaged entries of a leaf of the Merkle tree, in unsigned token order. */
     public List<MerkleLeafEntry> leaf(int leaf) {
         return index.entries(leaf);
+    }
+
+    /** Returns the clients' keys with this token that have a value which has not expired. */
+    public List<Key> keysWithValue(long token) {
+        long nowMillis = expiryMillis.getAsLong();
+        return index.find(token).stream()
+                .map(index::entry)
+                .filter(entry -> !entry.tombstone() && nowMillis < entry.deadSinceMillis())
+                .map(IndexEntry::key)
+                .filter(key -> !key.isHidden())
+                .toList();
     }
 
     /**

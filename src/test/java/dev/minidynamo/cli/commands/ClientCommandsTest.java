@@ -165,7 +165,7 @@ class ClientCommandsTest extends CommandLineFixture {
     void aServerThatIsNoNodeIsRecognised(int status) throws IOException {
         try (KeyValueStub stub = new KeyValueStub(n -> status)) {
             stub.answerWith("<html>");
-            for (String command : List.of("get", "put", "delete", "explain")) {
+            for (String command : List.of("get", "put", "delete")) {
                 assertThat(run(command, "--url=" + stub.uri(), "k")).as(command).isEqualTo(3);
             }
             assertThat(err.toString())

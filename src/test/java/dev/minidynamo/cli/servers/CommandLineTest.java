@@ -41,6 +41,8 @@ class CommandLineTest extends CommandLineFixture {
                 "delete",
                 "explain",
                 "status",
+                "verify",
+                "log",
                 "nodes",
                 "nodes add",
                 "nodes remove",
@@ -93,6 +95,10 @@ class CommandLineTest extends CommandLineFixture {
                 "watch k|unknown command \"watch\"; did you mean get KEY --watch?",
                 "version|unknown command \"version\"; did you mean --version?",
                 "member list|unknown command \"member\"; did you mean nodes?",
+                "hints|unknown command \"hints\"; did you mean status, which counts the hints, or"
+                        + " explain KEY, which shows those of a key?",
+                "ring|unknown command \"ring\"; did you mean nodes, which lists the members, or a"
+                        + " node's route /debug/ring?",
                 "stauts|unknown command \"stauts\"; did you mean status?",
                 "list a --prefix=b|the prefix is given twice; leave out PREFIX or --prefix.",
                 "put k v --ttl=soon|ttl is \"soon\"; it must be a number of seconds, or a duration"
@@ -112,7 +118,7 @@ class CommandLineTest extends CommandLineFixture {
                         + " resume, slow, cut, split, heal.",
                 "simulate --port=70000|port is \"70000\"; it must be a whole number from 1 to"
                         + " 65535.",
-                "bench --r=0|r is \"0\"; it must be a whole number from 1.",
+                "bench --r=0|r is \"0\"; it must be a whole number from 1, or one, quorum or all.",
                 "get|Missing required parameter: 'KEY'; see mini-dynamo get --help.",
                 "agent|Missing required option: '--node=ID'; see mini-dynamo agent --help.",
                 "--kvwal --id=n1|Expected parameter for option '--kvwal' but found '--id=n1'; see"

@@ -10,10 +10,10 @@ import static dev.minidynamo.dashboard.cluster.SampleSnapshots.told;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.api.KeyCopy;
 import dev.minidynamo.dashboard.bigscreen.BigScreen.NodeCard;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.copies.SampleCopies;
-import dev.minidynamo.dashboard.live.KeyCopiesTable.HintTag;
 import dev.minidynamo.dashboard.scenario.ScenarioDisplay;
 import dev.minidynamo.dashboard.scenario.ScenarioDisplay.Focus;
 import dev.minidynamo.dashboard.scenario.ScenarioStory;
@@ -108,7 +108,7 @@ class BigScreenTest {
                 .hint("lunch", "fish", 5_000, "n1", "n3")
                 .hint("lunch", "soup", 9_000, "n1", "n4");
         assertThat(screen(healthy(4)).sides().getFirst().getFirst().copies().getFirst().hints())
-                .extracting(HintTag::target)
+                .extracting(KeyCopy.Hint::target)
                 .containsExactly("n2 and n3", "n4");
     }
 

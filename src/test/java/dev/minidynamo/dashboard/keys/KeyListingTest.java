@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.minidynamo.api.NodeCondition;
+import dev.minidynamo.api.ValueLabel;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.cluster.SampleSnapshots;
@@ -12,7 +13,6 @@ import dev.minidynamo.dashboard.copies.KeyCopyComparison;
 import dev.minidynamo.dashboard.copies.SampleCopies;
 import dev.minidynamo.dashboard.keys.web.KeyShareCell;
 import dev.minidynamo.dashboard.lag.FolderLag;
-import dev.minidynamo.dashboard.live.ValueLabel;
 import dev.minidynamo.process.NodeProcessView;
 import dev.minidynamo.process.ProcessState;
 import dev.minidynamo.store.model.Key;

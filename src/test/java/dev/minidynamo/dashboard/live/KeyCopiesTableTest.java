@@ -8,6 +8,7 @@ import static dev.minidynamo.dashboard.cluster.SampleSnapshots.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.api.KeyCopy;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.copies.SampleCopies;
 
@@ -59,7 +60,7 @@ class KeyCopiesTableTest {
                 .hint("tea", "black", MINUTE, "n3", "n2");
         assertThat(table().shown().cells())
                 .flatExtracting(KeyCopiesTable.CopyCell::hints)
-                .extracting(KeyCopiesTable.HintTag::old)
+                .extracting(KeyCopy.Hint::old)
                 .containsExactly(false, true);
     }
 

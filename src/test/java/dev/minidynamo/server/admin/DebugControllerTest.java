@@ -51,6 +51,7 @@ class DebugControllerTest {
                 "persist?",
                 "tombstones?",
                 "ring?",
+                "verify?",
                 "explain/a?",
                 "explain?key=a&"
             })
@@ -73,10 +74,10 @@ class DebugControllerTest {
         "pretty=1, */*, true",
         "pretty=false, text/html, false",
         "pretty=0, text/html, false",
-        "other=1, 'text/html, image/gif, image/jpeg, */*; q=0.2', false",
-        "other=%zz, text/plain, false"
+        "'', 'text/html, image/gif, image/jpeg, */*; q=0.2', false",
+        "'', text/plain, false"
     })
-    void theParameterDecidesAndIsNeverRefused(String query, String accept, boolean indented)
+    void theParameterOrElseTheClientDecides(String query, String accept, boolean indented)
             throws IOException {
         assertThat(body("/debug/hints?" + query, accept).contains("\n")).isEqualTo(indented);
     }
@@ -87,8 +88,24 @@ class DebugControllerTest {
                 .contains("\"key\": \"é\",\n", "\"fallbacks\": [],\n");
     }
 
-    @Test
-    void explainStillRefusesOtherParameters() throws IOException {
-        assertThat(get("/debug/explain?key=a&prety", "*/*").status()).isEqualTo(400);
+    @ParameterizedTest
+    @CsvSource({
+        "status?node=n2, is unknown here",
+        "hints?target=n2, is unknown here",
+        "hints?key=lunch, /debug/explain?key=",
+        "ae?peer=n2, is unknown here",
+        "persist?x, is unknown here",
+        "tombstones?key=a, is unknown here",
+        "ring?key=a, is unknown here",
+        "verify?wait=5, is unknown here",
+        "explain/a?r=3, is unknown here",
+        "explain?key=a&prety, is unknown here",
+        "ring?pretty=no, must be true or false"
+    })
+    void aParameterThatARouteWouldIgnoreIsRefused(String target, String reason) throws IOException {
+        RawHttp.Answer answer = get("/debug/" + target, "*/*");
+
+        assertThat(answer.status()).isEqualTo(400);
+        assertThat(answer.text()).contains(reason);
     }
 }

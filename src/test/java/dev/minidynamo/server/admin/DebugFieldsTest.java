@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.api.KeyReplicasReport;
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.api.RingReport;
+import dev.minidynamo.api.VerifyReport;
 import dev.minidynamo.server.http.ResponseJson;
 import dev.minidynamo.store.antientropy.AntiEntropyStatus;
 import dev.minidynamo.store.hints.HintStatus;
@@ -45,15 +46,23 @@ class DebugFieldsTest {
 
     private static final Map<String, Object> ANSWERS =
             Map.of(
-                    "hints", DebugResponseBuilder.hints(filled(HintStatus.class)),
-                    "ae", DebugResponseBuilder.antiEntropy(filled(AntiEntropyStatus.class)),
+                    "hints",
+                    DebugResponseBuilder.hints(filled(HintStatus.class)),
+                    "ae",
+                    DebugResponseBuilder.antiEntropy(filled(AntiEntropyStatus.class)),
                     "persist",
-                            DebugResponseBuilder.persistence(
-                                    filled(StoreStatus.class), StoreOptions.defaults("test", NODE)),
-                    "explain", filled(KeyReplicasReport.class),
-                    "ring", filled(RingReport.class),
-                    "tombstones", filled(TombstoneStatus.class),
-                    "status", filled(NodeReport.class));
+                    DebugResponseBuilder.persistence(
+                            filled(StoreStatus.class), StoreOptions.defaults("test", NODE)),
+                    "explain",
+                    filled(KeyReplicasReport.class),
+                    "verify",
+                    filled(VerifyReport.class),
+                    "ring",
+                    filled(RingReport.class),
+                    "tombstones",
+                    filled(TombstoneStatus.class),
+                    "status",
+                    filled(NodeReport.class));
 
     @Test
     void eachFieldKeepsItsName() throws IOException {

@@ -36,6 +36,10 @@ class TerminalDemosIT {
             Pattern.compile("(?m)^\\| `(.+)` \\| `(.+)` \\|$");
     private static final Pattern START =
             Pattern.compile("java -jar target/mini-dynamo\\.jar --id=(n\\d)( --[\\w=:]+)?");
+
+    /** Matches the commands that change nothing, so that they can be repeated. */
+    private static final Pattern LOOKS = Pattern.compile("/debug/|\\.jar (explain|verify|log)");
+
     private static final Pattern KILL = Pattern.compile("data/(n\\d)/lock");
     private static final Pattern LOG_LINE = Pattern.compile("(n\\d) \\| (.*)");
     private static final Pattern PORT = Pattern.compile("127\\.0\\.0\\.1:900(\\d)");
@@ -132,8 +136,7 @@ class TerminalDemosIT {
             } else if (step.command().startsWith("kill -9 ")) {
                 check(step);
                 awaitKilledBy(step.command());
-            } else if (step.command()
-                    .contains("/debug/")) { // changes nothing, so it can be repeated
+            } else if (LOOKS.matcher(step.command()).find()) {
                 eventually(() -> check(step));
             } else {
                 check(step);
@@ -171,8 +174,8 @@ class TerminalDemosIT {
         ManualCommands.assertPrinted(step, shellFor(step).paste(step.command()));
     }
 
-    private ManualShell shellFor(Step step) {
-        ManualShell shell = ManualShell.of(cluster);
+    private ManualShell shellFor(Step step) throws IOException {
+        ManualShell shell = ManualShell.of(cluster).withJar();
         // On a busy machine, a new node can need more than the default timeout.
         return step.command().contains("/kv/")
                 ? shell.curlOption("url-query = timeout=30000")

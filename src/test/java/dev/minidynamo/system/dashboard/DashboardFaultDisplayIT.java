@@ -133,7 +133,7 @@ class DashboardFaultDisplayIT extends DashboardFixture {
         DashboardPage page = live();
         page.lookUp("living");
         page.find("#lookup").scrollIntoViewIfNeeded();
-        seen(page.find("#lookup-result [data-answer=missing]")).hasCount(3);
+        seen(page.find("#lookup-result [data-answer='no copy']")).hasCount(3);
         cluster.put("n2", "living", "value");
         seen(page.find("#lookup-result [data-answer=newest]")).hasCount(3);
     }

@@ -241,7 +241,7 @@ class KeysPageIT {
         seen(rows().first()).hasText("user/308/name");
         seen(copyOn("n1").locator(".copy")).hasText("this value");
         seen(copyOn("n3").locator(".copy")).hasText("this value");
-        seen(copyOn("n2")).containsText("not known");
+        seen(copyOn("n2")).containsText("unknown");
         seen(copyOn("n2")).containsText("A hint for it waits on");
         seen(page.locator("#key-copies .tag")).hasText("hint for n2: this value");
         assertThat(violations(page)).isEmpty();

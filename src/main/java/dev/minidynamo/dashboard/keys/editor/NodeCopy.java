@@ -1,45 +1,39 @@
 package dev.minidynamo.dashboard.keys.editor;
 
 import dev.minidynamo.api.CellPreview;
+import dev.minidynamo.api.CopyState;
+import dev.minidynamo.api.KeyCopy;
+import dev.minidynamo.api.ValueLabel;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison.Holding;
-import dev.minidynamo.dashboard.live.ValueLabel;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
- * What one node has of the open key.
+ * A node's copy of the open key, compared with the value on the page.
  *
- * @param state how its copy compares with the others; see {@link KeyCopyComparison.State}
- * @param note the state in words; empty if the copy is current and the page shows its value
+ * @param held the copy, in which the value on the page is labelled "this value"
  * @param unseen whether the copy is current but differs from the value that the page shows
- * @param writtenMillis the time of the copy's newest write; 0 without a copy
  * @param waiting the names of the nodes that keep a hint of the key for this node; may be empty
  */
-public record NodeCopy(
-        String node,
-        boolean owner,
-        String state,
-        List<ValueLabel> values,
-        String note,
-        boolean unseen,
-        long writtenMillis,
-        List<KeptHint> hints,
-        String waiting) {
+public record NodeCopy(KeyCopy held, boolean unseen, String waiting) {
 
-    public record KeptHint(String target, List<ValueLabel> values) {}
+    /** Returns the state in words; empty if the copy is current and the page shows its value. */
+    public String note() {
+        return unseen ? "not what this page shows" : held.state().note();
+    }
 
     static List<NodeCopy> all(KeyCopyComparison key, @Nullable String shown) {
         return key.holdings().stream().map(holding -> of(key, holding, shown)).toList();
     }
 
     private static NodeCopy of(KeyCopyComparison key, Holding holding, @Nullable String shown) {
-        String node = holding.node().value();
+
         CellPreview copy = holding.copy();
         List<String> keepers =
                 key.holdings().stream()
@@ -49,22 +43,21 @@ public record NodeCopy(
                         .map(other -> other.node().value())
                         .toList();
         boolean unseen =
-                holding.state() == KeyCopyComparison.State.CURRENT
+                holding.state() == CopyState.CURRENT
                         && shown != null
                         && copy != null
                         && !versions(copy).equals(shown);
+        KeyCopy held = key.describe(holding, /* cart= */ false);
+        List<KeyCopy.Hint> hints =
+                IntStream.range(0, held.hints().size())
+                        .mapToObj(i ->
+                                held.hints()
+                                        .get(i)
+                                        .withValues(labels(holding.hints().get(i).cell(), shown)))
+                        .toList();
         return new NodeCopy(
-                node,
-                key.owners().contains(holding.node()),
-                holding.state().name().toLowerCase(Locale.ROOT),
-                copy == null ? List.of() : labels(copy, shown),
-                unseen ? "not what this page shows" : note(holding.state()),
+                held.with(copy == null ? List.of() : labels(copy, shown), hints),
                 unseen,
-                copy == null ? 0 : copy.version().wallMillis(),
-                holding.hints().stream()
-                        .map(hint ->
-                                new KeptHint(hint.target().value(), labels(hint.cell(), shown)))
-                        .toList(),
                 DisplayFormat.list(keepers));
     }
 
@@ -81,18 +74,6 @@ public record NodeCopy(
                             default -> "all " + values + " values";
                         },
                         false));
-    }
-
-    private static String note(KeyCopyComparison.State state) {
-        return switch (state) {
-            case OLD -> "old";
-            case CONCURRENT -> "incomplete";
-            case MISSING -> "missing";
-            case PENDING -> "lacks a write of a moment ago";
-            case ABSENT -> "no copy";
-            case CURRENT, UNREADABLE -> "";
-            case UNKNOWN -> "not known";
-        };
     }
 
     /** Returns the versions in the form of {@link StoredKey#versions}. */

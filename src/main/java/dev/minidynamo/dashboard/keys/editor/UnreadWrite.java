@@ -1,10 +1,10 @@
 package dev.minidynamo.dashboard.keys.editor;
 
 import dev.minidynamo.api.CellPreview;
+import dev.minidynamo.api.ValueLabel;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison.Holding;
-import dev.minidynamo.dashboard.live.ValueLabel;
 import dev.minidynamo.store.version.LastWriteWinsRule;
 
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,12 @@
 package dev.minidynamo.dashboard.keys.web;
 
+import dev.minidynamo.api.KeyCopy;
+import dev.minidynamo.api.ValueLabel;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.keys.KeysAddress;
 import dev.minidynamo.dashboard.keys.editor.NodeCopy;
 import dev.minidynamo.dashboard.live.ClusterView;
 import dev.minidynamo.dashboard.live.NodeHead;
-import dev.minidynamo.dashboard.live.ValueLabel;
 
 import java.util.List;
 
@@ -28,14 +29,17 @@ public record KeyCopiesView(long atMillis, List<Card> cards) {
         return new KeyCopiesView(
                 now,
                 copies.stream()
-                        .map(copy -> new Card(cluster.head(copy.node()), copy, written(copy, now)))
+                        .map(copy ->
+                                new Card(
+                                        cluster.head(copy.held().node()), copy, written(copy, now)))
                         .toList());
     }
 
     private static String written(NodeCopy copy, long nowMillis) {
-        return copy.writtenMillis() > 0
-                ? "written " + DisplayFormat.ago(copy.writtenMillis(), nowMillis)
-                : "";
+        KeyCopy.Written version = copy.held().version();
+        return version == null
+                ? ""
+                : "written " + DisplayFormat.ago(version.wallMillis(), nowMillis);
     }
 
     News news(KeysAddress address) {
@@ -43,10 +47,10 @@ public record KeyCopiesView(long atMillis, List<Card> cards) {
         if (unseen.isEmpty()) {
             return new News("", List.of(), "");
         }
-        String nodes = DisplayFormat.list(unseen.stream().map(NodeCopy::node).toList());
+        String nodes = DisplayFormat.list(unseen.stream().map(copy -> copy.held().node()).toList());
         return new News(
                 nodes + (unseen.size() == 1 ? " now has" : " now have"),
-                unseen.getFirst().values(),
+                unseen.getFirst().held().values(),
                 address.toString());
     }
 

@@ -2,10 +2,10 @@ package dev.minidynamo.dashboard.live.web;
 
 import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.HintPage;
+import dev.minidynamo.api.ValueLabel;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.console.ConsoleService;
 import dev.minidynamo.dashboard.live.Fragment;
-import dev.minidynamo.dashboard.live.ValueLabel;
 import dev.minidynamo.store.model.Key;
 
 import org.jspecify.annotations.Nullable;

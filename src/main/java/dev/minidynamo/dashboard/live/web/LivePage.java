@@ -1,12 +1,14 @@
 package dev.minidynamo.dashboard.live.web;
 
 import dev.minidynamo.api.EncodedKey;
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.EventTimeline;
 import dev.minidynamo.dashboard.console.ConsoleChoices;
 import dev.minidynamo.dashboard.console.ConsoleForm;
 import dev.minidynamo.dashboard.console.ConsoleTarget;
 import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.dashboard.live.Fragment;
+import dev.minidynamo.dashboard.live.KeyVersions;
 import dev.minidynamo.dashboard.live.Moment;
 import dev.minidynamo.store.model.Key;
 
@@ -24,20 +26,27 @@ class LivePage {
 
     private final EventStreamHub hub;
     private final LiveFragments fragments;
-    private final LookupPart lookup;
+    private final ClusterPoller poller;
 
-    LivePage(EventStreamHub hub, LiveFragments fragments, LookupPart lookup) {
+    LivePage(EventStreamHub hub, LiveFragments fragments, ClusterPoller poller) {
         this.hub = hub;
         this.fragments = fragments;
-        this.lookup = lookup;
+        this.poller = poller;
     }
 
-    /** {@code form} is what the console shows. */
+    /**
+     * Returns the page. First polls the nodes if they have not reported the page's key yet.
+     *
+     * @param form what the console shows
+     */
     ModelAndView view(ConsoleTarget target, ConsoleForm form, LivePageQuery query) {
-        Moment moment = hub.moment();
         Key chosen = fragments.choose(target);
+        if (chosen != null && KeyVersions.of(hub.moment().snapshot(), chosen).hasUnknown()) {
+            poller.look();
+        }
+        Moment moment = hub.moment();
         return new ModelAndView("index", Fragment.variablesOf(fragments.at(moment, target, query)))
-                .addAllObjects(Fragment.variablesOf(List.of(lookup.now(moment, target))))
+                .addAllObjects(Fragment.variablesOf(List.of(LookupPart.at(moment, target))))
                 .addObject("moment", moment)
                 .addObject("config", moment.snapshot().config())
                 .addObject("form", form)

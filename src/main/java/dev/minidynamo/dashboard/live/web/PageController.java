@@ -33,7 +33,6 @@ class PageController {
     private final LivePage page;
     private final PlanPart plan;
     private final HintListPart hints;
-    private final LookupPart lookup;
 
     PageController(
             ClusterPoller poller,
@@ -42,8 +41,7 @@ class PageController {
             LiveFragments fragments,
             LivePage page,
             PlanPart plan,
-            HintListPart hints,
-            LookupPart lookup) {
+            HintListPart hints) {
         this.poller = poller;
         this.hub = hub;
         this.renderer = renderer;
@@ -51,7 +49,6 @@ class PageController {
         this.page = page;
         this.plan = plan;
         this.hints = hints;
-        this.lookup = lookup;
     }
 
     /** The parameters {@code key} and {@code value} of the URL are entered into the console. */
@@ -93,7 +90,7 @@ class PageController {
             ConsoleTarget target, HintListPart.Query hintList, LivePageQuery query) {
         return moment -> {
             List<Fragment> all = new ArrayList<>(fragments.at(moment, target, query));
-            lookup.recent(moment, target).ifPresent(all::add);
+            all.add(LookupPart.at(moment, target));
             hints.recent(hintList).ifPresent(all::add);
             fragments.lateAnswersAt(moment, query).ifPresent(all::add);
             return renderer.render(all);

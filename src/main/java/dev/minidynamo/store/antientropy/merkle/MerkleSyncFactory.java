@@ -47,6 +47,11 @@ public final class MerkleSyncFactory {
                 nodeContext, peer, walk, wanted, store, requests, options, this::onPulled);
     }
 
+    /** Prepares a comparison that only names keys, and fetches nothing. */
+    public UnmatchedKeySearch unmatchedKeys(NodeId peer) {
+        return new UnmatchedKeySearch(nodeContext, tree, store.queries(), peer);
+    }
+
     /**
      * Counts a fetched cell as missed, unless it is so young that its write may still be under way.
      * If young cells counted, clients that keep writing would make a round that never ends seem to

@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.IntFunction;
 
 /**
@@ -59,6 +60,9 @@ public final class MerkleWalk {
         /** The tokens of the entries that this node has and the peer lacks. */
         final Set<Long> missing = new HashSet<>();
 
+        /** The tokens of this node's entries that the peer lacks, or has with another hash. */
+        final Set<Long> unmatched = new TreeSet<>();
+
         /** The number of the peer's entries that differ from this node's. */
         int count;
 
@@ -78,6 +82,9 @@ public final class MerkleWalk {
             missing.remove(remote.token());
             if (local.stream().noneMatch(entry -> entry.hash() == remote.hash())) {
                 count++;
+                if (!local.isEmpty()) {
+                    unmatched.add(remote.token());
+                }
                 if (local.isEmpty() || local.stream().anyMatch(held -> mayReplace(remote, held))) {
                     newer.add(remote);
                 }
@@ -219,6 +226,7 @@ public final class MerkleWalk {
                 found.compare(local.getOrDefault(entry.token(), List.of()), entry);
             }
         }
+        found.unmatched.addAll(found.missing);
         return found;
     }
 

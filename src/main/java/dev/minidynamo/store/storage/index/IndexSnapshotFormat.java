@@ -22,6 +22,9 @@ import java.nio.charset.StandardCharsets;
  */
 public final class IndexSnapshotFormat {
 
+    /** The name of the snapshot in the directory of the log. */
+    public static final String FILE_NAME = "snapshot";
+
     private static final int VERSION = 1;
     private static final int FRAME = 8;
     private static final int HEAD_BYTES = 30;
@@ -52,6 +55,27 @@ public final class IndexSnapshotFormat {
                 }
             }
             readTail(body, index);
+            return mark;
+        }
+    }
+
+    /**
+     * Returns the point of the log at which the replay begins. It verifies the checksums of all
+     * blocks, but loads none of them.
+     */
+    public static LogPosition readMark(Disk disk, String path) throws IOException {
+        try (DiskFile file = disk.open(path)) {
+            long size = file.size();
+            byte[] body = block(file, 0, size, 0);
+            LogPosition mark = readHead(body);
+            long at = (long) FRAME + body.length;
+            for (int number = 1; at < size; number++) {
+                body = block(file, at, size, number);
+                at += FRAME + body.length;
+            }
+            if (body.length < Integer.BYTES || ByteBuffer.wrap(body).getInt() != END) {
+                throw new DamagedException("its tail is missing");
+            }
             return mark;
         }
     }

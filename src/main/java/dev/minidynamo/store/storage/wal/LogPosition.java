@@ -37,7 +37,7 @@ public record LogPosition(long segment, long offset, long sequence) {
         return position >>> 32;
     }
 
-    static long offsetOf(long position) {
+    public static long offsetOf(long position) {
         return position & 0xffff_ffffL;
     }
 }

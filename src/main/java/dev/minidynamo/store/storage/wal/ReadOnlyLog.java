@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Finds the segments of a log that no node has open. It finds the same ones as {@link
+ * Finds the segments of a log without opening it for writing. It finds the same ones as {@link
  * LogSegmentFinder}, but repairs nothing.
  */
 public final class ReadOnlyLog {

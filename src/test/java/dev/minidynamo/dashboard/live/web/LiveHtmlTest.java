@@ -40,7 +40,7 @@ class LiveHtmlTest extends AbstractDashboardTest {
     private static final long MINUTE = 60_000;
 
     @Autowired private LiveFragments fragments;
-    @Autowired private LookupPart lookupPart;
+
     @Autowired private FragmentRenderer renderer;
 
     private static Moment moment(ClusterSnapshot sample, EventTimeline.Event... events) {
@@ -125,7 +125,7 @@ class LiveHtmlTest extends AbstractDashboardTest {
 
         Document lookup =
                 Jsoup.parse(
-                        renderer.render(List.of(lookupPart.now(moment(sample), lunch)))
+                        renderer.render(List.of(LookupPart.at(moment(sample), lunch)))
                                 .get("lookup-result"));
 
         assertThat(lookup.select("tbody tr").eachAttr("data-node"))
@@ -135,7 +135,7 @@ class LiveHtmlTest extends AbstractDashboardTest {
                                 .toList());
         assertThat(lookup.select("[data-node=n1]").text())
                 .contains("newest 4 B hint for n2", "UTC by n1");
-        assertThat(lookup.select("[data-node=n2] .answer").text()).isEqualTo("stale");
+        assertThat(lookup.select("[data-node=n2] .answer").text()).isEqualTo("old");
         assertThat(lookup.select("[data-node=n3] .answer").text()).isEqualTo("missing");
     }
 

@@ -1,9 +1,4 @@
-package dev.minidynamo.dashboard.live;
-
-import dev.minidynamo.api.CellPreview;
-import dev.minidynamo.api.ExplainResponse;
-import dev.minidynamo.api.ValueTextDecoder;
-import dev.minidynamo.dashboard.cluster.DisplayFormat;
+package dev.minidynamo.api;
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,15 +10,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A value as the table and the ring show it.
+ * A value as pages and commands show it.
  *
  * @param literal whether the text is the value itself. If not, it describes the value, such as
  *     "deleted", and looks different from a value with this text
  */
 public record ValueLabel(String text, boolean literal) {
 
+    public static final ValueLabel DELETED = new ValueLabel("deleted", false);
+
+    /** Stands for a value that the client may not read. */
+    static final ValueLabel WITHHELD = new ValueLabel("a value that needs the API token", false);
+
     /** The most siblings that are shown, so that a full cart does not stretch its row. */
-    static final int MAX_VALUES = 4;
+    public static final int MAX_VALUES = 4;
 
     /** The number of characters that a tag of the table shows on any screen. */
     private static final int FITTING_CHARACTERS = 12;
@@ -99,8 +99,11 @@ public record ValueLabel(String text, boolean literal) {
         if (cell.unreadable()) {
             return new ValueLabel("unreadable", false);
         }
+        if (cell.values().isEmpty()) {
+            return DELETED;
+        }
         return cell.alive().isEmpty()
-                ? new ValueLabel(cell.values().isEmpty() ? "deleted" : "expired", false)
+                ? new ValueLabel("expired", false)
                 : of(cell.alive().getLast());
     }
 
@@ -108,7 +111,7 @@ public record ValueLabel(String text, boolean literal) {
         return of(value.text(), value.bytes());
     }
 
-    static ValueLabel of(byte[] value, @Nullable String contentType) {
+    public static ValueLabel of(byte[] value, @Nullable String contentType) {
         String text = ValueTextDecoder.decode(value, contentType);
         return of(
                 text == null ? null : ValueTextDecoder.truncate(text, CellPreview.MAX_CHARACTERS),
@@ -120,7 +123,7 @@ public record ValueLabel(String text, boolean literal) {
             return new ValueLabel("empty", false);
         }
         if (text == null) {
-            return new ValueLabel(DisplayFormat.bytes(bytes), false);
+            return new ValueLabel(ByteSize.format(bytes), false);
         }
         String line = text.replaceAll("\r\n|\r|\n", "↵").replace('\t', '⇥');
         return new ValueLabel(line.isBlank() ? line.replace(' ', '␣') : line, true);

@@ -1,4 +1,4 @@
-package dev.minidynamo.dashboard.live;
+package dev.minidynamo.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.minidynamo.api.CellPreview;
 import dev.minidynamo.dashboard.console.ConsoleValueFormat;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.NodeId;

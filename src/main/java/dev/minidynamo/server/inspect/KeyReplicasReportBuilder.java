@@ -1,4 +1,4 @@
-package dev.minidynamo.server.admin;
+package dev.minidynamo.server.inspect;
 
 import dev.minidynamo.api.KeyReplicasReport.Hint;
 import dev.minidynamo.api.KeyReplicasReport.Replica;
