@@ -1,5 +1,6 @@
 package dev.minidynamo.api;
 
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -22,6 +23,14 @@ public record VerifyReport(
 
     /** The number of keys at which a comparison stops. They fit on one screen. */
     public static final int MAX_DIFFERENCES = 20;
+
+    /**
+     * The time after which a member gives up its comparison, so that its request gets an answer.
+     */
+    public static final Duration MAX_DURATION = Duration.ofSeconds(30);
+
+    /** The most verifications at one node. Each holds a thread of the web server while it waits. */
+    public static final int MAX_RUNNING = 4;
 
     /** A key whose owners disagree, and the copies of these owners. */
     public record Difference(String key, String keyEncoded, List<KeyCopy> copies) {

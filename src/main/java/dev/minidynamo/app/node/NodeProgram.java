@@ -63,7 +63,8 @@ public final class NodeProgram extends ServerProgram<NodeProgram.Startup> {
         CommonConfiguration.class,
         EagerBeans.class,
         NodeNotes.class,
-        ReplayNotesController.class
+        ReplayNotesController.class,
+        ClusterVerifyController.class
     })
     static class Beans {
 

@@ -1,5 +1,8 @@
 package dev.minidynamo.server.admin;
 
+import static dev.minidynamo.server.admin.DebugJson.PRETTY;
+import static dev.minidynamo.server.admin.DebugJson.json;
+
 import dev.minidynamo.api.BuildVersion;
 import dev.minidynamo.api.KeyReplicasReport;
 import dev.minidynamo.api.NodeReport;
@@ -7,8 +10,6 @@ import dev.minidynamo.api.RingReport;
 import dev.minidynamo.config.Settings;
 import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.server.http.LocalNodeRingView;
-import dev.minidynamo.server.http.ResponseJson;
-import dev.minidynamo.server.inspect.ClusterVerifier;
 import dev.minidynamo.server.inspect.KeyInspector;
 import dev.minidynamo.server.inspect.ValueAccess;
 import dev.minidynamo.server.metrics.ReadinessCheck;
@@ -28,18 +29,14 @@ import dev.minidynamo.web.ProblemException;
 import dev.minidynamo.web.RawRequest;
 import dev.minidynamo.web.UriKeyParser;
 
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 import java.io.File;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Supplier;
 
 /** {@code /debug}: the internal state of one node. */
 @RestController
@@ -47,7 +44,6 @@ import java.util.function.Supplier;
 final class DebugController {
 
     private static final String EXPLAIN_PATH = "/debug/explain/";
-    private static final String PRETTY = "pretty";
 
     private final BuildVersion build = BuildVersion.ofThisProgram();
     private final EventLoopCaller loopCaller;
@@ -58,7 +54,6 @@ final class DebugController {
     private final ReadinessCheck readiness;
     private final LocalNodeRingView ringView;
     private final KeyInspector inspector;
-    private final ClusterVerifier verifier;
 
     DebugController(
             EventLoopCaller loopCaller,
@@ -68,8 +63,7 @@ final class DebugController {
             Settings settings,
             ReadinessCheck readiness,
             LocalNodeRingView ringView,
-            KeyInspector inspector,
-            ClusterVerifier verifier) {
+            KeyInspector inspector) {
         this.loopCaller = loopCaller;
         this.node = node;
         this.linkFaults = linkFaults;
@@ -78,60 +72,6 @@ final class DebugController {
         this.readiness = readiness;
         this.ringView = ringView;
         this.inspector = inspector;
-        this.verifier = verifier;
-    }
-
-    /** Answers a route whose only parameter is {@code pretty}. */
-    private static ResponseEntity<byte[]> json(RawRequest request, Supplier<Object> answer) {
-        return json(request, List.of(PRETTY), answer);
-    }
-
-    /**
-     * Returns an answer as JSON, even if the client does not accept JSON. Refuses a request with
-     * other parameters before any work is done.
-     */
-    private static ResponseEntity<byte[]> json(
-            RawRequest request, List<String> parameters, Supplier<Object> supplier) {
-        request.query().accept(parameters);
-        boolean indented = isForPerson(request);
-        Object answer = supplier.get();
-        return ResponseEntity.ok()
-                .contentType(MediaType.APPLICATION_JSON)
-                .varyBy(HttpHeaders.ACCEPT)
-                .body(
-                        indented
-                                ? ResponseJson.indented(answer).getBytes(StandardCharsets.UTF_8)
-                                : ResponseJson.MAPPER.writeValueAsBytes(answer));
-    }
-
-    /**
-     * Whether the JSON should be indented. The parameter {@code pretty} decides this; if it is
-     * missing, only a browser gets indented JSON.
-     */
-    private static boolean isForPerson(RawRequest request) {
-        String pretty = request.query().text(PRETTY);
-        String accept = request.headers().get(HttpHeaders.ACCEPT);
-        if (pretty == null) {
-            return accept != null && isOfBrowser(accept);
-        }
-        return switch (pretty.toLowerCase(Locale.ROOT)) {
-            case "", "true", "1" -> true;
-            case "false", "0" -> false;
-            default ->
-                    throw ProblemException.badRequest(
-                            "pretty is \"%s\"; it must be true or false"
-                                    .formatted(ProblemException.excerpt(pretty)));
-        };
-    }
-
-    /**
-     * Whether an {@code Accept} header comes from a browser, which asks for HTML. The {@code
-     * HttpURLConnection} of Java 17 also asks for HTML, but can be recognised because it asks for
-     * GIF images too.
-     */
-    private static boolean isOfBrowser(String accept) {
-        return accept.contains(MediaType.TEXT_HTML_VALUE)
-                && !accept.contains(MediaType.IMAGE_GIF_VALUE);
     }
 
     @GetMapping("/status")
@@ -269,12 +209,5 @@ final class DebugController {
     private KeyReplicasReport explain(RawRequest request, Key key) {
         KeyReplicasReport report = inspector.report(key);
         return ValueAccess.isGranted(options.access(), request) ? report : report.withoutValues();
-    }
-
-    @GetMapping("/verify")
-    ResponseEntity<byte[]> verify(RawRequest request) {
-        boolean withValues = ValueAccess.isGranted(options.access(), request);
-        return json(
-                request, () -> withValues ? verifier.verify() : verifier.verify().withoutValues());
     }
 }

@@ -3,7 +3,6 @@ package dev.minidynamo.server.inspect;
 import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.KeyCopy;
 import dev.minidynamo.api.VerifyReport;
-import dev.minidynamo.client.Polling;
 import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.antientropy.merkle.UnmatchedKeySearch;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * One comparison of this node's values with the copies of its peers. It blocks the calling thread.
@@ -28,12 +28,11 @@ import java.util.TreeMap;
  */
 final class NodeVerifier {
 
-    /** The time after which the comparison gives up, so that its request gets an answer. */
-    static final Duration MAX_DURATION = Duration.ofSeconds(30);
-
     /** A write reaches every healthy owner within the default timeout of a request. */
-    private static final Polling SECOND_LOOK =
-            new Polling(Duration.ofSeconds(2), Duration.ofMillis(100));
+    private static final Duration SECOND_LOOK = Duration.ofSeconds(2);
+
+    /** The pause between two inspections of the suspects. */
+    private static final Duration PAUSE = Duration.ofMillis(100);
 
     private final EventLoopCaller loopCaller;
     private final Node node;
@@ -87,10 +86,11 @@ final class NodeVerifier {
         if (differences.size() >= VerifyReport.MAX_DIFFERENCES) {
             return false;
         }
-        if (System.nanoTime() - startNanos > MAX_DURATION.toNanos()) {
+        if (System.nanoTime() - startNanos > VerifyReport.MAX_DURATION.toNanos()) {
             missing.add(
                     "%s has not finished its comparison within %d s."
-                            .formatted(node.options().self(), MAX_DURATION.toSeconds()));
+                            .formatted(
+                                    node.options().self(), VerifyReport.MAX_DURATION.toSeconds()));
             return false;
         }
         return true;
@@ -122,9 +122,13 @@ final class NodeVerifier {
     }
 
     private void confirmSuspects() {
-        SECOND_LOOK
-                .until(this::inspectSuspectsAgain, List::isEmpty)
-                .forEach(last -> differences.put(last.key(), last));
+        long endNanos = System.nanoTime() + SECOND_LOOK.toNanos();
+        List<KeyInspection> remaining = inspectSuspectsAgain();
+        while (!remaining.isEmpty() && System.nanoTime() - endNanos < 0) {
+            LockSupport.parkNanos(PAUSE.toNanos());
+            remaining = inspectSuspectsAgain();
+        }
+        remaining.forEach(last -> differences.put(last.key(), last));
         suspects.clear();
     }
 

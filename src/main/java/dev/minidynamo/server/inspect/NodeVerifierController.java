@@ -18,7 +18,7 @@ import org.springframework.web.bind.annotation.RestController;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 
-/** {@code /internal/verify}: this node's part of a {@link ClusterVerifier verification}. */
+/** {@code /internal/verify}: this node's part of a verification of the cluster. */
 @RestController
 final class NodeVerifierController {
 
@@ -26,7 +26,7 @@ final class NodeVerifierController {
     private final Node node;
     private final KeyInspector inspector;
     private final ApiOptions options;
-    private final Semaphore permits = new Semaphore(ClusterVerifier.MAX_RUNNING);
+    private final Semaphore permits = new Semaphore(VerifyReport.MAX_RUNNING);
 
     NodeVerifierController(
             EventLoopCaller loopCaller, Node node, KeyInspector inspector, ApiOptions options) {
@@ -45,7 +45,7 @@ final class NodeVerifierController {
                 node.ring().nodes().stream().filter(id -> members.contains(id.value())).toList();
         if (!permits.tryAcquire()) {
             throw new ProblemException(
-                    503, ClusterVerifier.MAX_RUNNING + " verifications are running at this node.");
+                    503, VerifyReport.MAX_RUNNING + " verifications are running at this node.");
         }
         try {
             VerifyReport.Part part = new NodeVerifier(loopCaller, node, inspector, ids).run();

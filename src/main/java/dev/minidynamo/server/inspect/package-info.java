@@ -1,7 +1,6 @@
 /**
  * Looks at the copies on all nodes, without changing them. {@link KeyInspector} collects the copies
- * of single keys. {@link ClusterVerifier} asks each member's {@link NodeVerifier} for the keys
- * whose copies differ.
+ * of single keys. {@link NodeVerifier} finds the keys whose copies differ from this node's.
  */
 @NullMarked
 package dev.minidynamo.server.inspect;

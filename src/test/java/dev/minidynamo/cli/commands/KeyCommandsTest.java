@@ -124,7 +124,7 @@ class KeyCommandsTest extends CommandLineFixture {
 
         assertThat(printedBy("list").lines()).hasSize(2);
         assertThat(printedBy("get", "--encoded", "c%5Cx09d")).isEqualTo("2");
-        assertThat(atNode("explain", "a\\x09b")).isZero();
+        assertThat(atNode("get", "--explain", "a\\x09b")).isZero();
     }
 
     @Test

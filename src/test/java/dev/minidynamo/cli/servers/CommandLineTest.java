@@ -85,8 +85,8 @@ class CommandLineTest extends CommandLineFixture {
             delimiter = '|',
             value = {
                 "frob|unknown command \"frob\"; the commands are agent, console, init, put, get,"
-                        + " delete, explain, list, export, import, status, nodes, fault, scenario,"
-                        + " simulate, bench, start-cache, generate-completion, help.",
+                    + " delete, explain, list, export, import, status, verify, log, nodes, fault,"
+                    + " scenario, simulate, bench, start-cache, generate-completion, help.",
                 "set k v|unknown command \"set\"; did you mean put?",
                 "del get|unknown command \"del\"; did you mean delete?",
                 "rm k|unknown command \"rm\"; did you mean delete?",

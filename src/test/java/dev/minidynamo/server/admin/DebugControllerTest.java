@@ -51,7 +51,6 @@ class DebugControllerTest {
                 "persist?",
                 "tombstones?",
                 "ring?",
-                "verify?",
                 "explain/a?",
                 "explain?key=a&"
             })
@@ -97,7 +96,6 @@ class DebugControllerTest {
         "persist?x, is unknown here",
         "tombstones?key=a, is unknown here",
         "ring?key=a, is unknown here",
-        "verify?wait=5, is unknown here",
         "explain/a?r=3, is unknown here",
         "explain?key=a&prety, is unknown here",
         "ring?pretty=no, must be true or false"

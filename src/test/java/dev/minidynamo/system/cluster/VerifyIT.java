@@ -112,6 +112,10 @@ class VerifyIT extends CommandLineFixture {
         assertThat(cluster.json("n2", "/debug/verify").path("differences"))
                 .as("a node also names the keys that it lacks")
                 .hasSize(4);
+        assertThat(command("explain", "new\\x1b")).isZero();
+        assertThat(lines()).contains("n2 owner missing");
+        assertThat(cluster.json("n2", "/debug/verify?key=lunch").path("status").asInt())
+                .isEqualTo(400);
         assertThat(cluster.ownCopy("n2", "lunch")).isEqualTo("soup");
         assertThat(cluster.ids().stream().map(id -> cluster.json(id, "/debug/ae")))
                 .containsExactlyElementsOf(counters);

@@ -1,4 +1,4 @@
-package dev.minidynamo.server.inspect;
+package dev.minidynamo.app.node;
 
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.api.SettledCheck;
@@ -10,14 +10,20 @@ import dev.minidynamo.client.NodeResult;
 import dev.minidynamo.client.Server;
 import dev.minidynamo.config.Settings;
 import dev.minidynamo.config.TlsSettings;
+import dev.minidynamo.server.admin.DebugJson;
+import dev.minidynamo.server.inspect.ValueAccess;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.web.ApiOptions;
 import dev.minidynamo.web.ProblemException;
+import dev.minidynamo.web.RawRequest;
 
-import org.springframework.stereotype.Component;
+import org.springframework.http.ResponseEntity;
 import org.springframework.util.function.SingletonSupplier;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
 
 import java.net.HttpURLConnection;
 import java.time.Duration;
@@ -30,40 +36,50 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /**
- * Verifies the copies of the whole cluster. It checks that the cluster is settled, and asks each
- * member for its part. No member could answer alone, because it does not know the names of the keys
- * that it lacks.
+ * {@code /debug/verify}: verifies the copies of the whole cluster. It checks that the cluster is
+ * settled, and asks each member for its part. No member could answer alone, because it does not
+ * know the names of the keys that it lacks.
+ *
+ * <p>This controller is not in the package {@code server}, because it acts as a client of the
+ * members.
  */
-@Component
-public class ClusterVerifier {
-
-    /** Each verification holds threads of the web servers while it waits. */
-    static final int MAX_RUNNING = 4;
+@RestController
+final class ClusterVerifyController {
 
     /** The time within which a running node reports its status. */
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(3);
 
     /** Leaves a member the time for its last requests and its second look. */
-    private static final Duration PART_TIMEOUT = NodeVerifier.MAX_DURATION.plusSeconds(15);
+    private static final Duration PART_TIMEOUT = VerifyReport.MAX_DURATION.plusSeconds(15);
 
     private final Node node;
-    private final Semaphore permits = new Semaphore(MAX_RUNNING);
+    private final ApiOptions options;
+    private final Semaphore permits = new Semaphore(VerifyReport.MAX_RUNNING);
 
     /** Created at the first verification, because a client has a thread of its own. */
     private final Supplier<NodeClient> http;
 
-    ClusterVerifier(Node node, Settings settings, TlsSettings tls) {
+    ClusterVerifyController(Node node, ApiOptions options, Settings settings, TlsSettings tls) {
         this.node = node;
+        this.options = options;
         // Without a secret, the members show their values only for the API token.
         String token = settings.secrets().isEmpty() ? settings.apiToken() : settings.secret();
         this.http = SingletonSupplier.of(() -> new NodeClient(token, token, tls.context()));
     }
 
+    @GetMapping("/debug/verify")
+    ResponseEntity<byte[]> verify(RawRequest request) {
+        boolean withValues = ValueAccess.isGranted(options.access(), request);
+        return DebugJson.json(request, () -> withValues ? verify() : verify().withoutValues());
+    }
+
     /** Blocks until all members have answered. Throws 503 if too many verifications run. */
-    public VerifyReport verify() {
+    private VerifyReport verify() {
         if (!permits.tryAcquire()) {
             throw new ProblemException(
-                    503, MAX_RUNNING + " verifications are running at this node; try again");
+                    503,
+                    VerifyReport.MAX_RUNNING
+                            + " verifications are running at this node; try again");
         }
         try {
             return verify(node.ring().members().config());
