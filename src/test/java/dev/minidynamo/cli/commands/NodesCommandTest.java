@@ -90,7 +90,8 @@ class NodesCommandTest extends CommandLineFixture {
     void withoutAnAddressTheDashboardStartsOne() {
         assertThat(nodes("add", "--dashboard=" + stub.uri())).isZero();
         assertThat(nodes("add", "n7", "--dashboard=" + stub.uri())).isZero();
-        assertThat(stub.asked()).contains("POST /control/nodes", "POST /control/nodes?id=n7");
+        assertThat(stub.asked())
+                .contains("POST /control/nodes {}", "POST /control/nodes {\"id\":\"n7\"}");
         assertThat(nodes("add", "--dashboard=http://127.0.0.1:1")).isEqualTo(3);
         assertThat(err.toString()).contains("start the node with --id=n4 --join=HOST:PORT");
     }
@@ -110,7 +111,7 @@ class NodesCommandTest extends CommandLineFixture {
         stub.answerWith(
                 "{\"settled\":true,\"addresses\":[\"%s\"]}".formatted(stub.uri().getAuthority()));
         assertThat(run("nodes", "add", "--dashboard=" + stub.uri())).isZero();
-        assertThat(stub.asked()).containsExactly("POST /control/nodes", "GET /admin/ring");
+        assertThat(stub.asked()).containsExactly("POST /control/nodes {}", "GET /admin/ring");
     }
 
     @Test
