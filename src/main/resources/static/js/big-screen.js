@@ -99,8 +99,11 @@ function announce() {
 function fitAll() {
   const list = document.getElementById("answers");
   list.style.removeProperty("--scale");
-  for (const answer of list.children) answer.hidden = false;
+  const reasons = [...list.querySelectorAll(".why")];
+  for (const part of [...list.children, ...reasons]) part.hidden = false;
   for (const answer of [...list.children].slice(0, -MIN_ANSWERS)) answer.hidden = overflows(list);
+  // The audience has already seen the earlier reasons, so they give way before the text has to shrink.
+  for (const reason of reasons.slice(0, -1)) reason.hidden = overflows(list);
   document.querySelectorAll("[data-fit]").forEach(shrink);
 }
 

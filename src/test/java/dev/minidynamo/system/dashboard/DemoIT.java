@@ -84,7 +84,7 @@ class DemoIT {
         screen.get("n3", "lunch");
         OWNERS_OF_LUNCH.forEach(node -> has(node, "soup"));
         screen.shows(screen.node("n3"), "not an owner");
-        screen.shows(screen.answer("Get through n3"), "soup n3 is not an owner");
+        screen.shows(screen.answer("Get through n3"), "have answered (R=2).");
         endOfStep();
     }
 
@@ -149,7 +149,7 @@ class DemoIT {
         screen.shows(
                 screen.answer("Strict put pie"),
                 "refused A strict write needs 2 of the owners n1, n2 and n4 (W=2), but n4 can reach"
-                    + " only itself.");
+                        + " only itself.");
         assertThat(violations(page)).isEmpty();
         endOfStep();
 
