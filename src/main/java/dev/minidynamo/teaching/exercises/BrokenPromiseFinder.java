@@ -96,7 +96,8 @@ final class BrokenPromiseFinder {
                 String text = " failed, although W = " + run.w() + " nodes keep it.";
                 return new PuzzleOrRuleVerdict(
                         write.sent(),
-                        run.name(write.node()) + " says that " + write.description() + text);
+                        run.name(write.node()) + " says that " + write.description() + text,
+                        run.requestOf(write));
             }
             if (write.done() && run.keepersOf(write).size() < run.w()) {
                 String sentence =
@@ -107,9 +108,16 @@ final class BrokenPromiseFinder {
                 List<String> keepers = run.keepersOf(write);
                 String who =
                         keepers.isEmpty() ? "no node" : "only " + String.join(" and ", keepers);
+                // By the time of the answer, a hint that has counted may already be delivered and
+                // gone.
+                int event = run.lastEventWithMostCopies(write);
+                List<String> hints = run.hintsAt(event, write.value());
+                String shown =
+                        hints.isEmpty() ? "" : " Here, " + String.join(", and ", hints) + ".";
                 return new PuzzleOrRuleVerdict(
-                        write.sent(),
-                        sentence + ". W = " + run.w() + ", but " + who + " will keep it.");
+                        event,
+                        sentence + ". W = " + run.w() + ", but " + who + " will keep it." + shown,
+                        run.requestOf(write));
             }
         }
         return PuzzleOrRuleVerdict.NONE;

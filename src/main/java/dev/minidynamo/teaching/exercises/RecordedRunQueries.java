@@ -7,6 +7,7 @@ import dev.minidynamo.teaching.recording.RecordedCondition;
 import dev.minidynamo.teaching.recording.RecordedNodeState;
 import dev.minidynamo.teaching.recording.Recording;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntPredicate;
@@ -297,6 +298,47 @@ record RecordedRunQueries(Recording recording) {
      */
     List<String> keepersOf(Write write) {
         return keepers(write).map(this::name).toList();
+    }
+
+    /** Returns the index of a write among all requests. */
+    int requestOf(Write write) {
+        List<ClientObservations.Request> requests = recording.told().requests();
+        return IntStream.range(0, requests.size())
+                .filter(i -> write(requests.get(i)).equals(write))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /**
+     * Returns the last event up to the answer to a write at which the most copies and hints of it
+     * exist.
+     */
+    int lastEventWithMostCopies(Write write) {
+        int best = write.sent;
+        for (int event = write.sent; event > write.asked; event--) {
+            if (copiesAt(event, write.value) > copiesAt(best, write.value)) {
+                best = event;
+            }
+        }
+        return best;
+    }
+
+    private int copiesAt(int event, String value) {
+        return (int) nodes().stream().filter(node -> holds(event, node, value)).count()
+                + hintsAt(event, value).size();
+    }
+
+    /** Returns a clause for each hint of a value, such as "n4 keeps it as a hint for n2". */
+    List<String> hintsAt(int event, String value) {
+        List<String> clauses = new ArrayList<>();
+        for (int node : nodes()) {
+            for (RecordedNodeState.Hint hint : state(event, node).hints()) {
+                if (recording.versions().get(hint.version()).value().equals(value)) {
+                    clauses.add(name(node) + " keeps it as a hint for " + name(hint.target()));
+                }
+            }
+        }
+        return clauses;
     }
 
     /**

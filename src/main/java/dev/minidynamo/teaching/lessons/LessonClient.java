@@ -90,8 +90,8 @@ final class LessonClient {
         call.send(node -> node.coordinator().put(key, toWrite(value), options, call::onWritten));
     }
 
-    void replaceWhatWasRead(SimNode at, String value) {
-        put(at, value, options(cluster.spec.w(), QuorumMode.SLOPPY).withContext(seen));
+    void replaceWhatWasRead(SimNode at, String value, QuorumMode mode) {
+        put(at, value, options(cluster.spec.w(), mode).withContext(seen));
     }
 
     /** Writes a value only if the key has not changed since the last read. */
@@ -103,14 +103,14 @@ final class LessonClient {
     }
 
     void delete(SimNode at, QuorumMode mode) {
-        OperationOptions options = options(cluster.spec.w(), mode);
+        OperationOptions options = options(cluster.spec.w(), mode).withContext(seen);
         recorder.clientHistory.mayForget(key);
         MessageLabel label = new MessageLabel(MessageLabel.WRITE, "delete", "delete " + key);
         Call call = new Call(at, label, HeldValue.TOMBSTONE);
         call.send(node -> {
-            if (node.ring().keepsSiblings(key)) {
+            if (node.ring().keepsSiblings(key) && options.context() == null) {
                 // A real node answers 400, because such a delete would remove nothing.
-                call.refuse("a delete of a cart needs the context of a read");
+                call.refuse("a delete of a cart needs the context of a read, so get it first");
             } else {
                 node.coordinator().delete(key, options, call::onWritten);
             }

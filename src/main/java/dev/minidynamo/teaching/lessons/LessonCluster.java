@@ -83,7 +83,7 @@ public class LessonCluster {
     final ClusterActions actions;
     final VisitorActionRunner visitor;
     final long beganNanos;
-    private final Key key;
+    private final List<Key> keys;
     private final Map<String, LessonClient> clients = new HashMap<>();
     private final LessonRunOverrides overrides;
 
@@ -108,7 +108,8 @@ public class LessonCluster {
     LessonCluster(LessonSetup setup, LessonRunOverrides overrides, List<VisitorAction> compared) {
         this.overrides = overrides;
         SimClusterSpec spec = overrides.applyTo(setup.spec());
-        key = Key.utf8(setup.key());
+        keys = setup.keys().stream().map(Key::utf8).toList();
+        Key key = keys.getFirst();
         cluster =
                 new SimCluster(
                         new SimulationPlan(SEED, spec, List.of()),
@@ -125,7 +126,7 @@ public class LessonCluster {
         writeOtherKeys(setup.otherKeys());
         recorder =
                 new SimClusterRecorder(
-                        cluster, VisitorActionRunner.keys(List.of(key), compared), setup.topics());
+                        cluster, VisitorActionRunner.keys(keys, compared), setup.topics());
         switch (setup.detail()) {
             case LOG -> recorder.showLog(order.getFirst());
             case TIMESTAMPS -> recorder.showTimestamps();
@@ -299,7 +300,10 @@ public class LessonCluster {
 
     private LessonClient clientNamed(String name) {
         return clients.computeIfAbsent(
-                name, _ -> new LessonClient(name, cluster, recorder, key, /* ofVisitor= */ false));
+                name,
+                _ ->
+                        new LessonClient(
+                                name, cluster, recorder, keys.getFirst(), /* ofVisitor= */ false));
     }
 
     /** Writes a value, and waits until all messages about it have arrived. */
@@ -331,7 +335,7 @@ public class LessonCluster {
 
     /** Writes a value that replaces all siblings that the client's last read has found. */
     void replaceWhatWasRead(int at, String value) {
-        client.replaceWhatWasRead(coordinator(at), value);
+        client.replaceWhatWasRead(coordinator(at), value, QuorumMode.SLOPPY);
         expect().writeEnds(client.name, at, value, Outcome.SUCCESS);
         settle();
     }
@@ -347,6 +351,16 @@ public class LessonCluster {
      */
     void beginPutIfUnchanged(int at, String value) {
         client.putIfUnchanged(coordinator(at), value);
+    }
+
+    /** Writes the second key of the lesson, if it has no value. */
+    void putSecondKeyIfAbsent(int at, String value, Outcome outcome) {
+        new LessonClient(client.name, cluster, recorder, keys.get(1), /* ofVisitor= */ false)
+                .putIfUnchanged(coordinator(at), value);
+        expect().that(
+                        new Fact.Answer(
+                                client.name, index(at), 1, true, outcome, HeldValue.of(value)));
+        settle();
     }
 
     void delete(int at) {

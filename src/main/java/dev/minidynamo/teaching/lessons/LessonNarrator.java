@@ -17,8 +17,10 @@ final class LessonNarrator {
 
     private final LessonScript run;
 
-    /** The run without the visitor's changes; the same as {@link #run} if there are none. */
+    /** The run with only the visitor's sliders, for which the script has written its texts. */
     private final LessonScript baseline;
+
+    private final OriginalRun original;
 
     private final List<PlayedStep> told = new ArrayList<>();
 
@@ -28,7 +30,8 @@ final class LessonNarrator {
     /** The states in which the runs have differed at the end of the previous step. */
     private List<Difference> knownDifferences = List.of();
 
-    LessonNarrator(LessonScript run, LessonScript baseline) {
+    LessonNarrator(LessonScript run, LessonScript baseline, OriginalRun original) {
+        this.original = original;
         this.run = run;
         this.baseline = baseline;
     }
@@ -42,13 +45,20 @@ final class LessonNarrator {
             switch (played.kind()) {
                 case VISITOR -> tellVisitor(step, picture);
                 case AFTERMATH -> tellAftermath(step, picture);
-                default -> tellScripted(played, baseline.steps().get(scripted++).step());
+                default -> {
+                    tellScripted(
+                            played,
+                            baseline.steps().get(scripted).step(),
+                            original.nextScripted(run.scriptedSteps(), scripted));
+                    scripted++;
+                }
             }
         }
         return told;
     }
 
-    private void tellScripted(PlayedStep played, Recording.Step usual) {
+    private void tellScripted(
+            PlayedStep played, Recording.Step usual, StepComparison.Span inOriginal) {
         Recording.Step step = played.step();
         // A question describes the picture before the step, so it needs an unchanged picture.
         boolean asks = knownDifferences.isEmpty() && holds(played.premises());
@@ -67,17 +77,17 @@ final class LessonNarrator {
                             asks ? step.solution() : "",
                             step.race(),
                             "",
-                            comparison.rows(/* withEqualAnswers= */ false),
-                            0);
+                            original.table(inOriginal, comparison, /* withEqualAnswers= */ false),
+                            step.key());
             List<Claim> premises = asks ? played.premises() : List.of();
             told.add(new PlayedStep(played.kind(), kept, played.claims(), premises));
         } else if (comparison.hasActivity() || !known.containsAll(knownDifferences)) {
             String text =
-                    comparison.rows(true).isEmpty()
+                    comparison.rows(true).isEmpty() && !original.hasOtherSliders()
                             ? "This step ends as it does without your change, but the way there is"
                                     + " different."
                             : "With your change, the usual text of this step no longer applies.";
-            add(Kind.REPLACED, text, comparison, step, usual.text());
+            add(Kind.REPLACED, text, comparison, inOriginal, step, usual.text());
         }
     }
 
@@ -92,20 +102,27 @@ final class LessonNarrator {
         }
         StepComparison comparison = compare(step, baselineEvent, key);
         if (comparison.hasActivity() && !comparison.rows(true).isEmpty()) {
-            add(Kind.VISITOR, "This step shows your change.", comparison, picture, "");
+            add(
+                    Kind.VISITOR,
+                    "This step shows your change.",
+                    comparison,
+                    original.nothing(),
+                    picture,
+                    "");
         }
     }
 
     private void tellAftermath(Recording.Step step, Recording.Step picture) {
         StepComparison comparison = compare(step, baseline.recorder.lastEvent(), 0);
+        StepComparison.Span inOriginal = original.rest();
         boolean last = step.to() == run.recorder.lastEvent();
         if (last || comparison.hasActivity()) {
             String text =
-                    last && knownDifferences.isEmpty()
+                    last && knownDifferences.isEmpty() && !original.hasOtherSliders()
                             ? "The nodes continue on their own, and end as they do without your"
                                     + " change."
                             : "The nodes continue on their own.";
-            add(Kind.AFTERMATH, text, comparison, picture, "");
+            add(Kind.AFTERMATH, text, comparison, inOriginal, picture, "");
         }
     }
 
@@ -125,6 +142,7 @@ final class LessonNarrator {
             Kind kind,
             String text,
             StepComparison comparison,
+            StepComparison.Span inOriginal,
             Recording.Step picture,
             String usually) {
         Recording.Step step =
@@ -139,7 +157,7 @@ final class LessonNarrator {
                         "",
                         picture.race(),
                         usually,
-                        comparison.rows(/* withEqualAnswers= */ true),
+                        original.table(inOriginal, comparison, /* withEqualAnswers= */ true),
                         comparison.key());
         told.add(new PlayedStep(kind, step, List.of(), List.of()));
     }

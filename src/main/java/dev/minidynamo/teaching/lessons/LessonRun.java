@@ -51,7 +51,16 @@ public final class LessonRun {
                         ? baseline
                         : LessonScript.play(
                                 script, setup, overrides, overrides.actions(), baseline);
-        return new LessonRun(run, new LessonNarrator(run, baseline).narrate());
+        LessonSetup originalSetup = lesson.setup().withSpares(overrides.newcomers());
+        LessonScript original = baseline;
+        if (!setup.equals(originalSetup)) {
+            original = LessonScript.play(script, originalSetup, usual, overrides.actions(), null);
+            if (!overrides.equals(usual)) {
+                original.runToEnd();
+            }
+        }
+        OriginalRun compared = new OriginalRun(original, originalSetup.differencesTo(setup));
+        return new LessonRun(run, new LessonNarrator(run, baseline, compared).narrate());
     }
 
     public Recording recording() {

@@ -57,6 +57,7 @@ public final class LessonScript extends LessonCluster {
         private final List<Claim> earlier = new ArrayList<>();
         private final List<Claim> premises = new ArrayList<>();
         private int marks;
+        private int key;
         private boolean trees;
         private String question = "";
         private String solution = "";
@@ -190,6 +191,11 @@ public final class LessonScript extends LessonCluster {
         usualMarks = Recording.Step.NO_RING;
     }
 
+    /** Lets the picture of the current step show the lesson's second key. */
+    void showSecondKey() {
+        draft().key = 1;
+    }
+
     void showTrees() {
         draft().trees = true;
     }
@@ -273,7 +279,7 @@ public final class LessonScript extends LessonCluster {
                         race,
                         "",
                         List.of(),
-                        0);
+                        draft.key);
         steps.add(new PlayedStep(draft.kind, step, claims, draft.premises));
     }
 

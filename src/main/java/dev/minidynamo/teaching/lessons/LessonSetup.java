@@ -2,9 +2,12 @@ package dev.minidynamo.teaching.lessons;
 
 import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.recording.LessonMessageTopic;
+import dev.minidynamo.teaching.recording.Recording.Difference;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNetwork;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -12,6 +15,7 @@ import java.util.Set;
  * The settings of the simulated cluster in a lesson, and the topics of the messages that are shown.
  *
  * @param spares how many of the nodes are not members at the start, and join later
+ * @param keys the keys that the picture can show; the first one is the lesson's key
  * @param detail what the picture shows besides the nodes and their messages
  */
 public record LessonSetup(
@@ -22,7 +26,7 @@ public record LessonSetup(
         int r,
         int w,
         Set<LessonMessageTopic> topics,
-        String key,
+        List<String> keys,
         Detail detail) {
 
     public enum Detail {
@@ -56,7 +60,7 @@ public record LessonSetup(
                 2,
                 2,
                 Set.of(LessonMessageTopic.DATA),
-                LessonScript.KEY,
+                List.of(LessonScript.KEY),
                 Detail.NONE);
     }
 
@@ -64,7 +68,7 @@ public record LessonSetup(
         if (nodes + more > MAX_NODES) {
             throw new IllegalArgumentException("This page shows at most " + MAX_NODES + " nodes.");
         }
-        return new LessonSetup(nodes + more, spares + more, vnodes, n, r, w, topics, key, detail);
+        return new LessonSetup(nodes + more, spares + more, vnodes, n, r, w, topics, keys, detail);
     }
 
     /** Returns this setup with a key that keeps both of two concurrent writes. */
@@ -73,15 +77,20 @@ public record LessonSetup(
     }
 
     LessonSetup withKey(String newKey) {
-        return new LessonSetup(nodes, spares, vnodes, n, r, w, topics, newKey, detail);
+        return new LessonSetup(nodes, spares, vnodes, n, r, w, topics, List.of(newKey), detail);
+    }
+
+    LessonSetup withSecondKey(String second) {
+        return new LessonSetup(
+                nodes, spares, vnodes, n, r, w, topics, List.of(keys.getFirst(), second), detail);
     }
 
     LessonSetup showing(LessonMessageTopic... shownTopics) {
-        return new LessonSetup(nodes, spares, vnodes, n, r, w, Set.of(shownTopics), key, detail);
+        return new LessonSetup(nodes, spares, vnodes, n, r, w, Set.of(shownTopics), keys, detail);
     }
 
     LessonSetup showing(Detail shownDetail) {
-        return new LessonSetup(nodes, spares, vnodes, n, r, w, topics, key, shownDetail);
+        return new LessonSetup(nodes, spares, vnodes, n, r, w, topics, keys, shownDetail);
     }
 
     /** Returns the number of other keys. A log that is shown has no room for them. */
@@ -101,7 +110,28 @@ public record LessonSetup(
         int newR = requireInRange("r", settings.getOrDefault("r", Math.min(r, newN)), newN);
         int newW = requireInRange("w", settings.getOrDefault("w", Math.min(w, newN)), newN);
         int places = requireInRange("vnodes", settings.getOrDefault("vnodes", vnodes), MAX_VNODES);
-        return new LessonSetup(nodes, spares, places, newN, newR, newW, topics, key, detail);
+        return new LessonSetup(nodes, spares, places, newN, newR, newW, topics, keys, detail);
+    }
+
+    /** Returns a row for each slider that has another value in the other setup. */
+    List<Difference> differencesTo(LessonSetup other) {
+        List<Difference> rows =
+                new ArrayList<>(
+                        List.of(
+                                row("N", n, other.n),
+                                row("R", r, other.r),
+                                row("W", w, other.w),
+                                row("Positions of each node", vnodes, other.vnodes)));
+        rows.removeIf(row -> row.usual().equals(row.changed()));
+        return rows;
+    }
+
+    private static Difference row(String slider, int usual, int changed) {
+        return new Difference(
+                Difference.Kind.SETTING,
+                slider,
+                Integer.toString(usual),
+                Integer.toString(changed));
     }
 
     public static int requireInRange(String name, int value, int max) {

@@ -303,5 +303,11 @@ final class QuorumLessons {
         script.recallPreviousStep();
         script.runToEnd();
         script.expect().enabled(OptionalStoreFeature.ANTI_ENTROPY, true).ownersHold("fish");
+
+        script.step(
+                "A client reads through {2}, and gets fish, although the write of fish has failed."
+                        + " So a client must never assume that a failed write is gone.");
+        script.recallPreviousStep();
+        script.get(2, "fish");
     }
 }

@@ -5,8 +5,8 @@ import dev.minidynamo.teaching.recording.HeldValue;
 import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.recording.MessagePurpose;
 import dev.minidynamo.teaching.recording.RecordedFacts;
-import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.recording.Recording.Difference;
+import dev.minidynamo.teaching.recording.Recording.Difference.Kind;
 import dev.minidynamo.teaching.simulator.OptionalStoreFeature;
 
 import java.util.ArrayList;
@@ -64,18 +64,19 @@ record StepComparison(Span usual, Span changed, int key) {
         List<Difference> rows = new ArrayList<>();
         for (OptionalStoreFeature feature : OptionalStoreFeature.values()) {
             Fact.Feature on = new Fact.Feature(feature, true);
-            addIfDifferent(rows, feature.sentence(), on, "on", "off");
+            addIfDifferent(rows, Kind.SETTING, feature.sentence(), on, "on", "off");
         }
         List<Fact> actions = changed.actions();
         usual.actions().forEach(actions::remove);
         for (Fact action : actions) {
-            rows.add(new Difference("Event", NONE, changed.facts.lineOf(action), Recording.NEVER));
+            rows.add(new Difference(Kind.STATE, "Event", NONE, changed.facts.lineOf(action)));
         }
         addAnswers(rows, withEqualAnswers);
         for (int node = 0; node < changed.facts.nodeCount(); node++) {
             for (MessagePurpose repair : REPAIRS) {
                 addIfDifferent(
                         rows,
+                        Kind.STATE,
                         name(node) + nameOf(repair),
                         new Fact.Sends(node, repair),
                         "yes",
@@ -87,10 +88,10 @@ record StepComparison(Span usual, Span changed, int key) {
     }
 
     private void addIfDifferent(
-            List<Difference> rows, String subject, Fact fact, String yes, String no) {
+            List<Difference> rows, Kind kind, String subject, Fact fact, String yes, String no) {
         boolean holds = changed.facts.holds(fact, changed.from, changed.to);
         if (holds != usual.facts.holds(fact, usual.from, usual.to)) {
-            rows.add(new Difference(subject, holds ? no : yes, holds ? yes : no, Recording.NEVER));
+            rows.add(new Difference(kind, subject, holds ? no : yes, holds ? yes : no));
         }
     }
 
@@ -116,11 +117,15 @@ record StepComparison(Span usual, Span changed, int key) {
             unpaired.remove(other);
             if (withEqual || other == null || !isAlike(end, other)) {
                 String before = other == null ? NONE : cellOf(other);
-                rows.add(new Difference(subject, before, cellOf(end), end.request()));
+                Kind kind =
+                        other != null && resultOf(other).equals(resultOf(end))
+                                ? Kind.SAME_RESULT
+                                : Kind.OTHER_RESULT;
+                rows.add(new Difference(kind, subject, before, cellOf(end), end.request()));
             }
         }
         for (Fact.RequestEnd end : unpaired) {
-            rows.add(new Difference(subjectOf(end), cellOf(end), NONE, Recording.NEVER));
+            rows.add(new Difference(Kind.OTHER_RESULT, subjectOf(end), cellOf(end), NONE));
         }
     }
 
@@ -145,20 +150,22 @@ record StepComparison(Span usual, Span changed, int key) {
         return whose + what + inBrackets(answer.key());
     }
 
-    private String cellOf(Fact.RequestEnd end) {
+    private static String resultOf(Fact.RequestEnd end) {
         Fact.Answer answer = end.answer();
-        String result =
-                switch (answer.outcome()) {
-                    case SUCCESS -> answer.write() ? "done" : cellOf(answer.value());
-                    case REFUSAL -> "rejected";
-                    case UNCERTAIN -> "perhaps written";
-                    case CONDITION_FAILED -> "412";
-                    case SILENCE -> "no answer";
-                };
+        return switch (answer.outcome()) {
+            case SUCCESS -> answer.write() ? "done" : cellOf(answer.value());
+            case REFUSAL -> "rejected";
+            case UNCERTAIN -> "perhaps written";
+            case CONDITION_FAILED -> "412";
+            case SILENCE -> "no answer";
+        };
+    }
+
+    private String cellOf(Fact.RequestEnd end) {
         long tenths = (end.micros() + 50) / 100;
-        return result
+        return resultOf(end)
                 + " ("
-                + name(answer.node())
+                + name(end.answer().node())
                 + ", "
                 + tenths / 10
                 + "."
@@ -180,7 +187,7 @@ record StepComparison(Span usual, Span changed, int key) {
             Cell now = cellOf(state);
             // A node that is not running has no opinions and no memory. Its condition has a row.
             if (!before.text.isEmpty() && !now.text.isEmpty() && !before.equals(now)) {
-                rows.add(new Difference(now.subject, before.text, now.text, Recording.NEVER));
+                rows.add(new Difference(Kind.STATE, now.subject, before.text, now.text));
             }
         }
         return rows;

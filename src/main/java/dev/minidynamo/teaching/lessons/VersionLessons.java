@@ -23,7 +23,7 @@ final class VersionLessons {
             Lesson.of(
                             "shopping-cart",
                             "4.4 and 6.3",
-                            LessonSetup.of(5).ofCart(),
+                            LessonSetup.of(5).ofCart().withSecondKey("seat"),
                             VersionLessons::cart)
                     .about(
                             "The shopping cart",
@@ -67,6 +67,52 @@ final class VersionLessons {
                 "Not every value can be merged. If Ann and Bob each take 80 from a balance of 100,"
                     + " no merge can undo the overdraft. One of them must be refused, as in “The"
                     + " last seat”.");
+
+        deleteCart(script);
+        compareWithSeat(script);
+    }
+
+    private static void deleteCart(LessonScript script) {
+        script.step(
+                "Ann reads her cart, because she wants to empty it. Before she does, Bob adds tea."
+                        + " The owners keep it beside the value that Ann has read.");
+        script.as("Ann").get(3, "milk,bread");
+        script.as("Bob").put(2, "tea");
+        expectSiblings(script).ownersHold(HeldValue.of("milk,bread", "tea"));
+
+        script.step(
+                "Bob's tea survives. A delete of a cart has a context too, so it removes only the"
+                        + " values that its client has read.");
+        script.recallPreviousStep();
+        script.ask(
+                        "Ann deletes the cart. She has not seen Bob's tea. What is left?",
+                        "tea",
+                        "Nothing",
+                        "tea")
+                .ownersHold(HeldValue.of("milk,bread", "tea"));
+        script.as("Ann").delete(3);
+        script.getUntilAnswered(3, "tea");
+        script.settle();
+        script.expect().ownersHold("tea");
+    }
+
+    private static void compareWithSeat(LessonScript script) {
+        script.step(
+                "The network splits again. Through {1}, Ann books a seat, on the condition that it"
+                    + " is free. Too few of the seat's owners are on her side, so she is refused.");
+        script.showSecondKey();
+        split(script, true);
+        script.run(3_000);
+        script.as("Ann").putSecondKeyIfAbsent(1, "Ann", Outcome.REFUSAL);
+        script.expect().members(5).up(1, 2, 3, 4, 5).clockAhead(1, 0);
+
+        script.step(
+                "On the same side, her cart still takes cake. A basket can be merged later, so it"
+                        + " can stay available. A seat must not be sold twice, so it needs the"
+                        + " condition.");
+        script.recallPreviousStep();
+        script.as("Ann").put(1, "cake");
+        expectSiblings(script).holds(HeldValue.of("tea", "cake"), 1);
     }
 
     private static Expectation expectSiblings(LessonScript script) {

@@ -6,7 +6,7 @@ import java.util.StringTokenizer;
 
 /**
  * An action that a visitor of the lessons adds at a certain time of a simulated run. In URLs, it
- * looks like {@code 44.25ms:kill:n3}, {@code 44ms:cut:n1:n2} or {@code
+ * looks like {@code 44.25ms:kill:n3}, {@code 44ms:cut:n1:n2}, {@code 44ms:lose:n1:n2:1} or {@code
  * 50ms:put:n1:lunch:soup:strict}.
  *
  * @param micros the time since the beginning of the recording
@@ -87,6 +87,17 @@ public record VisitorAction(String text, long micros, List<String> words) {
             throw invalid("its end is missing");
         }
         return words.get(place);
+    }
+
+    /** Like {@link #word}, for an argument that is a number from 1 to 999. */
+    int number(int place) {
+        String digits = word(place);
+        if (digits.length() > 3
+                || !digits.chars().allMatch(c -> c >= '0' && c <= '9')
+                || Integer.parseInt(digits) == 0) {
+            throw invalid("“" + digits + "” must be a number from 1 to 999");
+        }
+        return Integer.parseInt(digits);
     }
 
     IllegalArgumentException invalid(String why) {

@@ -11,7 +11,9 @@ import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -26,7 +28,9 @@ final class VisitorActionRunner {
     private final SimClusterRecorder recorder;
     private final ClusterActions actions;
     private final LessonRunOverrides overrides;
-    private final List<LessonClient> clients = new ArrayList<>();
+
+    /** The visitor's client for each key. It sends the context of its last read with each write. */
+    private final Map<Key, LessonClient> clients = new LinkedHashMap<>();
 
     /** The times of the actions that have not been carried out yet. */
     private final List<Long> plannedNanos = new ArrayList<>();
@@ -81,7 +85,7 @@ final class VisitorActionRunner {
 
     /** Whether all requests of the visitor have ended, and no node is starting. */
     boolean isIdle() {
-        return clients.stream().noneMatch(LessonClient::isWaiting)
+        return clients.values().stream().noneMatch(LessonClient::isWaiting)
                 && cluster.nodes.stream()
                         .noneMatch(node ->
                                 recorder.stateOf(node.index).condition()
@@ -103,6 +107,7 @@ final class VisitorActionRunner {
             case "cut" -> between(visitorAction, Verb.CUT);
             case "slow" -> between(visitorAction, Verb.SLOW);
             case "mend" -> between(visitorAction, Verb.MEND);
+            case "lose" -> lose(visitorAction);
             case "put", "get", "delete" -> request(visitorAction);
             case "key" -> {
                 int key = recorder.indexOf(Key.utf8(visitorAction.word(1)));
@@ -126,6 +131,13 @@ final class VisitorActionRunner {
         return () -> actions.changeLink(verb, one, other);
     }
 
+    private Runnable lose(VisitorAction visitorAction) {
+        SimNode from = node(visitorAction, 1);
+        SimNode to = node(visitorAction, 2);
+        int place = visitorAction.number(3);
+        return () -> recorder.loseMessage(from.index, to.index, place);
+    }
+
     private SimNode node(VisitorAction visitorAction, int place) {
         return cluster.nodes.stream()
                 .filter(node -> node.id.value().equals(visitorAction.word(place)))
@@ -137,13 +149,15 @@ final class VisitorActionRunner {
     private Runnable request(VisitorAction visitorAction) {
         SimNode node = node(visitorAction, 1);
         LessonClient client =
-                new LessonClient(
-                        ClientObservations.UNNAMED,
-                        cluster,
-                        recorder,
+                clients.computeIfAbsent(
                         Key.utf8(visitorAction.word(2)),
-                        /* ofVisitor= */ true);
-        clients.add(client);
+                        key ->
+                                new LessonClient(
+                                        ClientObservations.UNNAMED,
+                                        cluster,
+                                        recorder,
+                                        key,
+                                        /* ofVisitor= */ true));
         boolean puts = visitorAction.word(0).equals("put");
         String value = puts ? visitorAction.word(3) : "";
         boolean strict =
@@ -152,7 +166,7 @@ final class VisitorActionRunner {
         QuorumMode mode = overrides.mode(strict, !visitorAction.word(0).equals("get"));
         return () -> {
             switch (visitorAction.word(0)) {
-                case "put" -> client.put(node, value, LessonClient.options(cluster.spec.w(), mode));
+                case "put" -> client.replaceWhatWasRead(node, value, mode);
                 case "delete" -> client.delete(node, mode);
                 default -> client.get(node, mode);
             }

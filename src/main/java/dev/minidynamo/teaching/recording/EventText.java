@@ -66,6 +66,9 @@ final class EventText {
 
     private String subjectOf(Fact.Action action) {
         String node = name(action.subject());
+        if (action.verb() == Fact.Verb.LOSE) {
+            return "a message from " + node + " to " + name(action.other());
+        }
         return action.other() < 0
                 ? node
                 : "the link between " + node + " and " + name(action.other());
@@ -136,6 +139,7 @@ final class EventText {
             case CUT -> "is cut";
             case SLOW -> "is slow";
             case MEND -> "is healed";
+            case LOSE -> "is lost";
             case SHOW_KEY -> "is shown";
         };
     }

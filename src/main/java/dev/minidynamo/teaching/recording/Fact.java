@@ -99,7 +99,7 @@ public sealed interface Fact {
      * Something that a lesson or a visitor does to the cluster.
      *
      * @param subject a node or, for {@link Verb#SHOW_KEY}, a key
-     * @param other the other end of a link; otherwise -1
+     * @param other the other end of a link, or the receiver of a message; otherwise -1
      */
     record Action(Verb verb, int subject, int other) implements Fact {}
 
@@ -117,6 +117,7 @@ public sealed interface Fact {
         CUT,
         SLOW,
         MEND,
+        LOSE,
         SHOW_KEY
     }
 

@@ -165,7 +165,22 @@ public record Recording(
      *
      * @param request the request whose answer is {@code changed}, or {@link #NEVER}
      */
-    public record Difference(String subject, String usual, String changed, int request) {}
+    public record Difference(Kind kind, String subject, String usual, String changed, int request) {
+
+        public enum Kind {
+            /** A slider, or a part that is disabled. Every step has these rows. */
+            SETTING,
+            /** An answer that differs at most in its coordinator and its time. */
+            SAME_RESULT,
+            OTHER_RESULT,
+            /** An event, a message or a state of the nodes. */
+            STATE
+        }
+
+        public Difference(Kind kind, String subject, String usual, String changed) {
+            this(kind, subject, usual, changed, NEVER);
+        }
+    }
 
     /**
      * One step of a lesson: a text, and the events that it describes.

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -51,6 +52,9 @@ public class SimClusterRecorder implements SimClusterListener {
 
     /** The arrival times of the messages in transit, by the number of the message. */
     private final Map<Integer, Long> underWay = new LinkedHashMap<>();
+
+    /** The messages between nodes among those in transit, by their number. */
+    private final Map<Integer, SimNetwork.Flight> flights = new LinkedHashMap<>();
 
     private final MerkleWalkRecorder trees;
     private String refusal = "";
@@ -153,10 +157,32 @@ public class SimClusterRecorder implements SimClusterListener {
             int message = builder.send(from.index, to.index, request, reply);
             if (arrivesNanos != SimNetwork.LOST) {
                 underWay.put(message, arrivesNanos);
+                flights.put(
+                        message,
+                        new SimNetwork.Flight(from.index, to.index, request, arrivesNanos));
             }
         }
         if (reply != null && topics.contains(LessonMessageTopic.TREES)) {
             trees.compared(builder.currentEvent(), to, from, request, reply);
+        }
+    }
+
+    /**
+     * Loses one of the recorded messages that are in flight from one node to another, if there is
+     * one.
+     *
+     * @param place 1 for the message that was sent first
+     */
+    public void loseMessage(int from, int to, int place) {
+        List<Integer> messages = new ArrayList<>(flights.keySet());
+        messages.removeIf(message ->
+                builder.messages.get(message).from() != from
+                        || builder.messages.get(message).to() != to);
+        if (place <= messages.size()) {
+            Integer message = messages.get(place - 1);
+            underWay.remove(message);
+            cluster.network.lose(Objects.requireNonNull(flights.remove(message)));
+            add(new Fact.Action(Fact.Verb.LOSE, from, to));
         }
     }
 
@@ -259,6 +285,7 @@ public class SimClusterRecorder implements SimClusterListener {
                 .removeIf(flight -> {
                     if (flight.getValue() <= now) {
                         builder.arrive(flight.getKey());
+                        flights.remove(flight.getKey());
                     }
                     return flight.getValue() <= now;
                 });

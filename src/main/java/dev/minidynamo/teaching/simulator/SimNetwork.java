@@ -73,6 +73,9 @@ public final class SimNetwork {
     private final Links links;
     private final List<Call> calls = new ArrayList<>();
 
+    /** The messages in flight that are to be dropped when they arrive. */
+    private final List<Flight> doomed = new ArrayList<>();
+
     /** The highest number of unanswered requests at one time so far. */
     int mostCalls;
 
@@ -86,6 +89,17 @@ public final class SimNetwork {
 
     public Links links() {
         return links;
+    }
+
+    /** A message on its way: a request, or the reply to that request. */
+    public record Flight(int from, int to, Request request, long arrivesNanos) {}
+
+    /**
+     * Drops one message when it arrives. This draws no random number, so the run stays the same
+     * until then.
+     */
+    public void lose(Flight flight) {
+        doomed.add(flight);
     }
 
     /** The faults of each link, for each direction. */
@@ -225,7 +239,15 @@ public final class SimNetwork {
             }
             cluster.listener().travels(from, to, call.request, reply, arrives);
             if (arrives != LOST) {
-                loop.at(arrives, wire, arrival);
+                Flight flight = new Flight(from.index, to.index, call.request, arrives);
+                loop.at(
+                        arrives,
+                        wire,
+                        () -> {
+                            if (!doomed.remove(flight)) {
+                                arrival.run();
+                            }
+                        });
             }
         }
     }

@@ -50,6 +50,8 @@ class LessonFactsTest {
                     "cut:A:B",
                     "slow:A:B",
                     "cut:A:B,mend:A:B",
+                    "lose:A:B:1",
+                    "get:A:K,delete:A:K",
                     "put:A:K:rice",
                     "put:A:K:rice:strict",
                     "get:A:K",
@@ -146,7 +148,15 @@ class LessonFactsTest {
         LessonRun run = variant.run("", variant.disabled());
 
         assertThatClaimsHold(written, run.recording(), variant.disabled(), variant.toString());
-        assertThat(run.steps()).isEqualTo(written);
+        assertThat(run.steps())
+                .usingRecursiveComparison()
+                .ignoringFields("step.differences")
+                .isEqualTo(written);
+        boolean moved = !lesson.setup().with(variant.sliders).equals(lesson.setup());
+        for (Recording.Step step : run.recording().steps()) {
+            assertThat(step.differences().isEmpty()).isNotEqualTo(moved);
+            assertThatTableShowsTheRecording(step, run.recording(), variant.toString());
+        }
         assertThat(written).anyMatch(played -> !played.step().question().isEmpty());
         for (PlayedStep played : written) {
             Recording.Step step = played.step();
