@@ -13,13 +13,13 @@ const word = ({ value: text }) => text.replace(/[,:]/g, " ").trim();
 
 let whom = [];
 
-// Opens the menu for n1, for n1 and n2, or for nobody in particular, which is the ring.
+// Opens the menu for n1, for n1 and n2, for the first message from n1 to n2 ("n1 n2 1"), or for nobody in particular, which is the ring.
 export function openMenu(target, film, event, address, keyName) {
   whom = target.dataset.act.split(" ").filter(Boolean);
   const state = film.states[film.events[event].states[film.nodes.indexOf(whom[0])]];
-  const what = whom.length === 0 ? ["ring"] : whom.length === 2 ? ["way"] : ["node", state.condition];
+  const what = whom.length === 0 ? ["ring"] : whom.length === 2 ? ["way"] : whom.length === 3 ? ["message"] : ["node", state.condition];
   for (const part of menu.querySelectorAll("[data-when]")) part.hidden = !part.dataset.when.split(" ").some((word) => what.includes(word)) || ("free" in part.dataset && address.has("puzzle"));
-  menu.querySelector("h2").textContent = whom.length === 0 ? "The whole ring" : whom.length === 2 ? `The link between ${whom.join(" and ")}` : whom[0];
+  menu.querySelector("h2").textContent = whom.length === 0 ? "The whole ring" : whom.length === 2 ? `The link between ${whom.join(" and ")}` : target.dataset.text ?? whom[0];
   menu.querySelector("#menu-key").textContent = keyName;
   const peers = menu.querySelector("#peers");
   peers.replaceChildren(peers.firstElementChild, ...film.nodes.filter((name) => !whom.includes(name)).map((name) => {
@@ -54,6 +54,8 @@ export function startActs({ alter, showDifference, showAct, shown, open }) {
   }, showAct);
   menu.addEventListener("submit", (event) => {
     event.preventDefault();
+    const field = { put, key }[event.submitter.value];
+    if (field && !word(field)) return askFor(field);
     menu.hidePopover();
     act([event.submitter.value, ...whom]);
   });
@@ -76,6 +78,12 @@ export function startActs({ alter, showDifference, showAct, shown, open }) {
   });
 }
 
+function askFor(field) {
+  field.setCustomValidity(field === put ? "Type the value to put." : "Type the name of a key.");
+  field.reportValidity();
+  field.addEventListener("input", () => field.setCustomValidity(""), { once: true });
+}
+
 // A click on a pin removes its change. The time line marks its moment too.
 export function showPins(address, film) {
   const marks = [];
@@ -87,7 +95,7 @@ export function showPins(address, film) {
     mark.style.setProperty("--at", event / Math.max(1, film.last));
     marks.push(mark);
     const deed = menu.querySelector(`button[value="${CSS.escape(verb)}"]`)?.textContent ?? verb;
-    return pin({ name: "do", item: i }, clock(parseFloat(at)), [nodes.join("–"), deed, ...words.slice(nodes.length)].join(" "));
+    return pin({ name: "do", item: i }, clock(parseFloat(at)), verb === "lose" ? `a message ${nodes.join("→")} ${deed}` : [nodes.join("–"), deed, ...words.slice(nodes.length)].join(" "));
   });
   const parts = list(address, "without").map((part, i) => pin({ name: "without", item: i }, "off", menu.querySelector(`[value="${CSS.escape(part)}"]`)?.parentElement.textContent.trim() ?? part));
   pins.replaceChildren(...parts, ...acts);

@@ -1,8 +1,6 @@
 // Shows what differs from the usual run, and why a request got its answer.
 const find = (id) => document.getElementById(id);
 
-/** The index of the request whose reason is shown, or -1. */
-let chosen = -1;
 /** The request that #why shows now. */
 let shown;
 
@@ -15,24 +13,19 @@ function element(name, properties, ...children) {
 const row = (subject, ...cells) => element("tr", {}, element("th", { scope: "row" }, subject), ...cells);
 const cell = (...children) => element("td", {}, ...children);
 
-/** Fills the table of a step, and chooses the reason for its last answer. `press` gets the index of a request. */
+/** Fills the table of a step. `press` gets the index of a request. */
 export function showDifferences(differences, press) {
   const button = ({ changed, request }) => element("button", { type: "button", title: "Why this answer?", onclick: () => press(request) }, changed);
   find("differences").hidden = differences.length === 0;
   find("differences").tBodies[0].replaceChildren(...differences.map((one) => row(one.subject, cell(one.usual), cell(one.request < 0 ? one.changed : button(one)))));
-  chosen = differences.findLast(({ request }) => request >= 0)?.request ?? -1;
 }
 
-export function chooseRequest(request) {
-  chosen = request;
-}
-
-/** Shows the reason for the chosen request, once its coordinator has answered. */
-export function showReason(film, event) {
+/** Shows the reason for the chosen request, once its coordinator has answered, or once its answer is known to break a promise. */
+export function showReason(film, event, chosen) {
   const request = film.told.requests[chosen];
   const answer = film.messages[request?.answer];
   const place = find("why");
-  place.hidden = !request || event < (answer?.sent ?? film.messages[request.question].arrived);
+  place.hidden = !request || event < (chosen === film.finding.request ? film.finding.event : (answer?.sent ?? film.messages[request.question].arrived));
   if (place.hidden || shown === request) return;
   shown = request;
   const question = film.messages[request.question];

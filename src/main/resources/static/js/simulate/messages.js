@@ -7,9 +7,10 @@ const MOST_APART = 12; // more messages have no room beside each other
 const ROUNDS = 20; // a message that makes room for one can run into the next
 
 export class Messages {
-  constructor(layer, choose) {
+  constructor(layer, choose, open) {
     this.layer = layer;
     this.choose = choose;
+    this.open = open;
     this.flying = [];
   }
 
@@ -29,10 +30,24 @@ export class Messages {
     const element = chip(label, 23, { class: "message", "data-kind": lost ? "lost" : message.kind, tabindex: 0, role: "button" });
     element.setAttribute("aria-label", `${label}, ${this.sentence(message)}`);
     element.append(draw("title", {}, this.sentence(message)));
-    const chosen = () => this.choose(this.sentence(message));
+    const chosen = () => {
+      if (this.canLose(message)) this.open(this.asTarget(message));
+      this.choose(this.sentence(message));
+    };
     element.addEventListener("click", chosen);
     element.addEventListener("keydown", (event) => event.key === "Enter" && chosen());
     return element;
+  }
+
+  canLose({ from, to, arrived }) {
+    return from >= 0 && to >= 0 && arrived >= 0 && !this.film.scenes && !this.layer.closest("[data-puzzle]");
+  }
+
+  // Names a message for the menu, by its nodes and its place among those that are in flight between them.
+  asTarget(message) {
+    const alike = this.flying.filter(({ message: { from, to, arrived } }) => from === message.from && to === message.to && arrived >= 0);
+    const place = alike.findIndex((one) => one.message === message) + 1;
+    return { dataset: { act: `${this.film.nodes[message.from]} ${this.film.nodes[message.to]} ${place}`, text: this.sentence(message) } };
   }
 
   sentence(message) {

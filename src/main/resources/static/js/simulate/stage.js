@@ -11,7 +11,7 @@ import { drawTrees } from "./trees.js";
 export class Stage {
   constructor(place, choose, open, explain) {
     this.layers = Object.fromEntries(["back", "nodes", "messages", "client"].map((name) => [name, draw("g", { class: name })]));
-    this.messages = new Messages(this.layers.messages, choose);
+    this.messages = new Messages(this.layers.messages, choose, open);
     this.picture = draw("svg", { role: "group", "aria-label": "The nodes and their messages" }, ...Object.values(this.layers));
     place.replaceChildren(this.picture);
     const pressed = ({ target }) => target.closest("[data-act], [data-request]");

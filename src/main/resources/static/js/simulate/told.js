@@ -12,6 +12,7 @@ export function showTold(place, verdict, film, event, seek, sumsUp) {
   place.hidden = bars.length === 0 || Boolean(film.scenes && bars.length > MAX_REPLAY_BARS);
   bars.forEach((bar) => follow(bar, film, event));
   ties.forEach(({ element, heard }) => (element.hidden = event < heard));
+  if (film.scenes === undefined) place.scrollLeft = place.scrollWidth; // on a phone, the bars are a row whose newest is at its end
   const latest = sumsUp && event === film.last ? 0 : Math.max(...bars.map(({ end }) => (end > event ? 0 : end))); // a newer answer ends the talk of an old one
   const { finding } = film; // of a rule's run
   const found = finding.event >= 0 && event >= finding.event ? { ...finding, broken: true } : told.contradictions.findLast((_, i) => event >= ties[i].heard && ties[i].heard >= latest);

@@ -301,6 +301,22 @@ class LessonsFolderIT {
     }
 
     @Test
+    void theMomentOfACopyThatHasCountedTwiceShowsItsHintAndTheReason() {
+        try (Chromium chromium = new Chromium()) {
+            Page page = chromium.open(url + "?rule=copies");
+            page.locator("#rule .primary").first().click();
+            seen(page.locator("#ruling"))
+                    .containsText(Pattern.compile("Run 1 .* keeps it as a hint for"));
+
+            page.locator("#watch").click();
+
+            seen(page.locator("#stage")).containsText("for n");
+            seen(page.locator("#why")).isVisible();
+            seen(page.locator("#why")).containsText("count only once");
+        }
+    }
+
+    @Test
     void aVisitorFetchesLessThan700Kilobytes() throws IOException {
         int largestRecording = 0;
         int others = 0;

@@ -721,4 +721,90 @@ class LessonsIT {
         BoundingBox link = page.locator(".real").boundingBox();
         assertThat(link.y + link.height).isLessThanOrEqualTo(page.locator(".turn").boundingBox().y);
     }
+
+    @Test
+    void aSliderShowsWhatItChangesAndTheTimeOfEachAnswer() {
+        Page page = open("?lesson=quorums&step=1");
+        seen(page.locator("#differences")).isHidden();
+
+        page.locator("#knob-w").fill("3");
+
+        seen(page.locator("#differences tbody tr").first()).hasText("W23");
+        seen(page.locator("#differences"))
+                .containsText(Pattern.compile("write of fish.*done.*ms.*done.*ms"));
+        page.goBack();
+        seen(page.locator("#differences")).isHidden();
+    }
+
+    @Test
+    void aMessageInFlightCanBeLost() {
+        Page page = open("?lesson=quorums&step=1");
+        Locator message = page.locator(".chip-message[aria-label*='n3 to n1']").first();
+        String text = message.locator("title").textContent();
+
+        message.press("Enter");
+        seen(page.locator("#menu h2")).hasText(text);
+        page.locator("#menu button[value=lose]").click();
+
+        seen(page.locator("#pins")).containsText("a message n3→n1 is lost");
+        page.reload();
+        seen(page.locator(".chip-message[data-kind=lost] title")).hasText(text + " (lost)");
+    }
+
+    @Test
+    void theMenuAsksForAMissingValue() {
+        Page page = open("?lesson=own");
+        page.locator("#stage [data-act=n1]").click();
+        page.locator("#menu [name=put]").fill(" ");
+
+        page.locator("#menu button[value=put]").click();
+
+        assertThat(page.locator("#menu [name=put]").evaluate("field => field.validationMessage"))
+                .isEqualTo("Type the value to put.");
+        seen(page.locator("#pins")).isHidden();
+        page.locator("#menu [name=put]").fill("tea");
+        page.locator("#menu button[value=put]").click();
+        seen(page.locator("#pins")).containsText("tea");
+    }
+
+    @Test
+    void theReasonOfTheAnswerThatHasChangedOpens() {
+        Page page = open("?lesson=clock&do=3.452ms:ahead:n2&step=7");
+
+        seen(page.locator("#why")).containsText("assigns no version");
+    }
+
+    @Test
+    void aGuessOutlastsAReloadButIsNotInTheLink() {
+        Page page = open("?lesson=quorums&step=2");
+        page.locator("#guess button").first().click();
+        seen(page.locator("#guess")).containsText("Your guess: soup");
+
+        page.reload();
+
+        seen(page.locator("#guess")).containsText("Your guess: soup");
+        Page other = open(page.url().substring(URL.length()));
+        seen(other.locator("#count")).containsText("3 of");
+        seen(other.locator("#guess")).not().containsText("Your guess");
+    }
+
+    @Test
+    void theRequestsCanBeReadAndPressedOnAPhone() {
+        Page page = open("?lesson=quorums&step=6");
+        page.setViewportSize(360, 740);
+        Locator bar = page.locator("#told button:visible").last();
+        seen(bar).containsText("cake");
+
+        assertThat(bar.boundingBox().width).isGreaterThanOrEqualTo(44);
+        assertThat(bar.boundingBox().height).isGreaterThanOrEqualTo(44);
+        assertThat(
+                        bar.locator("bdi")
+                                .evaluate(
+                                        "text => text.scrollWidth <= text.clientWidth &&"
+                                            + " getComputedStyle(text).opacity"))
+                .isEqualTo("1");
+        bar.click();
+        seen(page.locator("#why")).containsText("(R=1)");
+        assertThat(page.evaluate("document.documentElement.scrollWidth")).isEqualTo(360);
+    }
 }
