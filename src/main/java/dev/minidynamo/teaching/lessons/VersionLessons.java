@@ -63,37 +63,20 @@ final class VersionLessons {
                 "An ordinary key would have kept only the later write. The file nodes.json lists"
                         + " which keys keep both.");
 
-        script.explain(
-                "Not every value can be merged. If Ann and Bob each take 80 from a balance of 100,"
-                    + " no merge can undo the overdraft. One of them must be refused, as in “The"
-                    + " last seat”.");
-
         deleteCart(script);
         compareWithSeat(script);
     }
 
     private static void deleteCart(LessonScript script) {
         script.step(
-                "Ann reads her cart, because she wants to empty it. Before she does, Bob adds tea."
-                        + " The owners keep it beside the value that Ann has read.");
+                "Ann reads her cart, and then Bob adds tea. Ann deletes the cart, but the tea"
+                    + " survives. A delete removes only the values that its client has read.");
         script.as("Ann").get(3, "milk,bread");
         script.as("Bob").put(2, "tea");
-        expectSiblings(script).ownersHold(HeldValue.of("milk,bread", "tea"));
-
-        script.step(
-                "Bob's tea survives. A delete of a cart has a context too, so it removes only the"
-                        + " values that its client has read.");
-        script.recallPreviousStep();
-        script.ask(
-                        "Ann deletes the cart. She has not seen Bob's tea. What is left?",
-                        "tea",
-                        "Nothing",
-                        "tea")
-                .ownersHold(HeldValue.of("milk,bread", "tea"));
         script.as("Ann").delete(3);
         script.getUntilAnswered(3, "tea");
         script.settle();
-        script.expect().ownersHold("tea");
+        expectSiblings(script).ownersHold("tea");
     }
 
     private static void compareWithSeat(LessonScript script) {
@@ -107,9 +90,9 @@ final class VersionLessons {
         script.expect().members(5).up(1, 2, 3, 4, 5).clockAhead(1, 0);
 
         script.step(
-                "On the same side, her cart still takes cake. A basket can be merged later, so it"
-                        + " can stay available. A seat must not be sold twice, so it needs the"
-                        + " condition.");
+                "On the same side, her cart still takes cake. Two baskets can be merged later. Two"
+                    + " bookings of one seat cannot, so they need a condition, as in “The last"
+                    + " seat”.");
         script.recallPreviousStep();
         script.as("Ann").put(1, "cake");
         expectSiblings(script).holds(HeldValue.of("tea", "cake"), 1);

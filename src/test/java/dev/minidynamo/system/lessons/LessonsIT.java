@@ -769,7 +769,12 @@ class LessonsIT {
 
     @Test
     void theReasonOfTheAnswerThatHasChangedOpens() {
-        Page page = open("?lesson=clock&do=3.452ms:ahead:n2&step=7");
+        Page page = open("?lesson=clock");
+        page.locator("#stage [data-act=n2]").click();
+        page.locator("#menu button[value=ahead]").click();
+        page.waitForURL("**do=*");
+
+        page.navigate(page.url().replaceAll("&(step|event)=\\d+", "") + "&step=7");
 
         seen(page.locator("#why")).containsText("assigns no version");
     }
@@ -801,7 +806,7 @@ class LessonsIT {
                         bar.locator("bdi")
                                 .evaluate(
                                         "text => text.scrollWidth <= text.clientWidth &&"
-                                            + " getComputedStyle(text).opacity"))
+                                                + " getComputedStyle(text).opacity"))
                 .isEqualTo("1");
         bar.click();
         seen(page.locator("#why")).containsText("(R=1)");

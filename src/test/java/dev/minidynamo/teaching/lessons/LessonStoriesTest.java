@@ -176,7 +176,7 @@ class LessonStoriesTest {
     @CsvSource({
         "keys, done soup, n1=soup n3=soup",
         "quorums, done done fish, n1=fish n3=fish n5=fish",
-        "sloppy-quorum, done perhaps, n1=fish n3=fish n5=fish",
+        "sloppy-quorum, done perhaps fish, n1=fish n3=fish n5=fish",
         "read-repair, done done fish soup, n1=fish n2=fish n3=fish",
         "merkle-trees, done done fish, n1=fish n2=fish n3=fish",
         "delete, done done, n1=soup n2=soup n3=soup",
