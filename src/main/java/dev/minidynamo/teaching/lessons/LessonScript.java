@@ -313,7 +313,10 @@ public final class LessonScript extends LessonCluster {
             boolean takesTime = !visitor.isIdle();
             await(visitor::isIdle, MAX_WAIT_MILLIS);
             if (takesTime) {
-                run(1); // The answer reaches the client, and the write reaches the last owner.
+                // In a millisecond, the answer reaches the client, and the write reaches the last
+                // owner. The step ends at a whole microsecond, so that a further action at its end
+                // comes after it.
+                runUntil((cluster.loop.nowNanos() / 1_000 + 1_000) * 1_000);
             }
             if (hadDesiredMembers) {
                 await(actions::hasDesiredMembers, RING_CHANGE_MILLIS);

@@ -70,7 +70,7 @@ final class VersionLessons {
     private static void deleteCart(LessonScript script) {
         script.step(
                 "Ann reads her cart, and then Bob adds tea. Ann deletes the cart, but the tea"
-                    + " survives. A delete removes only the values that its client has read.");
+                        + " survives. A delete removes only the values that its client has read.");
         script.as("Ann").get(3, "milk,bread");
         script.as("Bob").put(2, "tea");
         script.as("Ann").delete(3);
@@ -91,8 +91,8 @@ final class VersionLessons {
 
         script.step(
                 "On the same side, her cart still takes cake. Two baskets can be merged later. Two"
-                    + " bookings of one seat cannot, so they need a condition, as in “The last"
-                    + " seat”.");
+                        + " bookings of one seat cannot, so they need a condition, as in “The last"
+                        + " seat”.");
         script.recallPreviousStep();
         script.as("Ann").put(1, "cake");
         expectSiblings(script).holds(HeldValue.of("tea", "cake"), 1);

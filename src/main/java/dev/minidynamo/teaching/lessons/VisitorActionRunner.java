@@ -135,7 +135,12 @@ final class VisitorActionRunner {
         SimNode from = node(visitorAction, 1);
         SimNode to = node(visitorAction, 2);
         int place = visitorAction.number(3);
-        return () -> recorder.loseMessage(from.index, to.index, place);
+        // A request of the visitor at the same time has yet to send its messages, so they are
+        // looked at a nanosecond later.
+        return () ->
+                cluster.loop.at(
+                        cluster.loop.nowNanos() + 1,
+                        () -> recorder.loseMessage(from.index, to.index, place));
     }
 
     private SimNode node(VisitorAction visitorAction, int place) {
