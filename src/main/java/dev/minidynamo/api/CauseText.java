@@ -42,6 +42,12 @@ public final class CauseText {
                                     : "a value that was written through " + current.writer())
                             + ". "
                             + of(read, coordinator);
+            case DecidingCause.QuorumAboveN(int needed, int n) ->
+                    "The request needs "
+                            + needed
+                            + " nodes, but the ring has changed, and now has N="
+                            + n
+                            + ".";
             case DecidingCause.NotStrict notStrict -> whyNoCondition(notStrict);
             case DecidingCause.ClockAhead(var lead) ->
                     coordinator + " assigns no version, because " + lead.describe() + ".";

@@ -90,6 +90,9 @@ public sealed interface DecidingCause {
         }
     }
 
+    /** A change of the ring has lowered N below the quorum of a request that was under way. */
+    record QuorumAboveN(int needed, int n) implements DecidingCause {}
+
     /**
      * The condition of a write is false.
      *
