@@ -159,6 +159,17 @@ public record LinkChange(Kind kind, List<LinkFaultRequest> faults) {
         return "%s %s %s for %d s".formatted(links(), one ? "is" : "are", effect, fault.seconds());
     }
 
+    /**
+     * Returns a sentence for each cut that separates two nodes on the same side of this split.
+     * Without them, {@link #describe} would suggest that these nodes reach each other.
+     */
+    List<String> cutsWithinSides(List<LinkFaultRequest> inForce) {
+        return inForce.stream()
+                .filter(fault -> kind == Kind.SPLIT && fault.drop() && !faults.contains(fault))
+                .map(cut -> "The link between %s and %s is still cut.".formatted(cut.a(), cut.b()))
+                .toList();
+    }
+
     private String side(Function<LinkFaultRequest, NodeId> end) {
         return DisplayFormat.list(faults.stream().map(end).map(NodeId::value).distinct().toList());
     }

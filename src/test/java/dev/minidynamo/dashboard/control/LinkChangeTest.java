@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.minidynamo.api.ControlRequests;
 import dev.minidynamo.dashboard.cluster.SampleSnapshots;
+import dev.minidynamo.process.LinkFaultRequest;
 import dev.minidynamo.store.model.NodeId;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.ArrayList;
 import java.util.List;
 
 class LinkChangeTest {
@@ -21,6 +23,28 @@ class LinkChangeTest {
                 .allMatch(fault -> fault.drop() && fault.seconds() == 600)
                 .extracting(fault -> fault.a() + "-" + fault.b())
                 .containsExactly("n1-n3", "n1-n4", "n1-n5", "n2-n3", "n2-n4", "n2-n5");
+    }
+
+    @Test
+    void aSplitObeysItsNodesAndSeconds() {
+        ControlRequests.Split split = new ControlRequests.Split(List.of("n4"), 20, false);
+
+        assertThat(LinkChange.split(split, FIVE).faults())
+                .allMatch(fault -> fault.drop() && fault.seconds() == 20)
+                .extracting(fault -> fault.a() + "-" + fault.b())
+                .containsExactly("n4-n1", "n4-n2", "n4-n3", "n4-n5");
+    }
+
+    @Test
+    void aSplitNamesTheEarlierCutsWithinItsSides() {
+        LinkChange split =
+                LinkChange.split(new ControlRequests.Split(List.of("n3"), null, false), FIVE);
+        List<LinkFaultRequest> inForce = new ArrayList<>(split.faults());
+        inForce.add(LinkFaultRequest.cut("n1", "n2"));
+        inForce.add(new LinkFaultRequest(FIVE.get(3), FIVE.get(4), false, 300, 0, 60));
+
+        assertThat(split.cutsWithinSides(inForce))
+                .containsExactly("The link between n1 and n2 is still cut.");
     }
 
     @Test
