@@ -2,6 +2,7 @@ package dev.minidynamo.cli.commands;
 
 import static dev.minidynamo.simulation.story.StoryTerms.N1;
 import static dev.minidynamo.simulation.story.StoryTerms.seconds;
+import static dev.minidynamo.simulation.story.StoryTerms.text;
 import static dev.minidynamo.simulation.story.StoryTerms.w;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.cli.servers.CommandLineFixture;
 import dev.minidynamo.server.runtime.ReadOnlyFileDisk;
 import dev.minidynamo.simulation.story.Story;
+import dev.minidynamo.store.coordinator.operation.QuorumMode;
+import dev.minidynamo.store.extensions.conditions.WriteCondition;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.storage.offline.LogListing;
 import dev.minidynamo.store.storage.records.CellRecord;
@@ -49,7 +52,11 @@ class LogCommandTest extends CommandLineFixture {
 
     @BeforeEach
     void writeTheFolder() throws IOException {
-        for (Map.Entry<String, byte[]> file : FILES.entrySet()) {
+        write(FILES);
+    }
+
+    private void write(Map<String, byte[]> files) throws IOException {
+        for (Map.Entry<String, byte[]> file : files.entrySet()) {
             Path path = folder.resolve(file.getKey());
             Files.createDirectories(path.getParent());
             Files.write(path, file.getValue());
@@ -93,6 +100,26 @@ class LogCommandTest extends CommandLineFixture {
         assertThat(contents()).hasSize(1);
         log("--tail=0");
         assertThat(contents()).isEmpty();
+    }
+
+    @Test
+    void theRecordsOfAKeyIncludeThoseOfItsHiddenKeys() throws IOException {
+        Story story = Story.ofNodes(3).start();
+        story.waitForAnswer(
+                story.clientOf(N1)
+                        .writeIf(
+                                Key.utf8("seat"),
+                                text("Ann"),
+                                WriteCondition.ABSENT,
+                                w(2, QuorumMode.STRICT)),
+                seconds(10));
+        story.waitFor(seconds(1));
+        write(story.snapshot(N1).files());
+
+        assertThat(log("--json", "--key=seat")).isZero();
+        assertThat(out.toString().lines().map(JsonMapper.shared()::readTree))
+                .allMatch(one -> one.path("key").asString().equals("seat"))
+                .anyMatch(one -> one.has("hidden"));
     }
 
     @Test

@@ -16,6 +16,7 @@ import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.cluster.SampleSnapshots;
+import dev.minidynamo.process.LinkFaultRequest;
 import dev.minidynamo.process.NodeProcessControl.Action;
 import dev.minidynamo.process.ProcessState;
 
@@ -63,6 +64,21 @@ class FaultWaiterTest {
             Action action, ProcessState state, String reason) {
         assertThat(FaultWaiter.undoing(action, "n3", withSilentN3(state)).orElse(""))
                 .isEqualTo(reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DOWN, UP", "UP, DOWN"})
+    void aCutIsNoticedOnlyWhenBothOfItsNodesHaveNoticedIt(String n2AtN1, String n1AtN2) {
+        ClusterSnapshot cluster = withOpinion(SampleSnapshots.healthy(3), "n1", "n2", n2AtN1);
+        ClusterPoller poller = mock();
+        when(poller.snapshot()).thenReturn(withOpinion(cluster, "n2", "n1", n1AtN2));
+        // This control has no cut in force, so a wait that is not over fails at once.
+        FaultWaiter waiter = new FaultWaiter(poller, mock(), mock());
+        LinkChange cut =
+                new LinkChange(LinkChange.Kind.CUT, List.of(LinkFaultRequest.cut("n1", "n2")));
+
+        assertThatThrownBy(() -> waiter.awaitNoticed(cut))
+                .hasMessageEndingWith("ended before the nodes had noticed it.");
     }
 
     @Test

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +47,8 @@ class LinkFaultSenderTest {
 
     private volatile long nanos;
     private long processes;
-    private final List<Node> nodes = Stream.of("n1", "n2", "n3", "n4").map(Node::new).toList();
+    private final List<Node> nodes =
+            new ArrayList<>(Stream.of("n1", "n2", "n3", "n4").map(Node::new).toList());
     private final Node n1 = nodes.get(0);
     private final Node n2 = nodes.get(1);
     private final Node n3 = nodes.get(2);
@@ -250,6 +252,19 @@ class LinkFaultSenderTest {
 
         assertThat(n1.faults()).isEmpty();
         assertThat(sender.wanted()).isEmpty();
+    }
+
+    @Test
+    void aNewNodeDoesNotInheritTheFaultsOfARemovedOneWithItsName() {
+        sender.put(List.of(cut(n1, n2), cut(n1, n3)));
+        nodes.remove(n3);
+        sender.forgetRemovedNodes();
+        nodes.add(n3);
+        n3.start(true);
+        poll();
+
+        assertThat(n3.faults()).isEmpty();
+        assertThat(sender.wanted()).containsExactly(cut(n1, n2));
     }
 
     @Test

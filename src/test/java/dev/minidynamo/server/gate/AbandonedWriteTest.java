@@ -32,13 +32,20 @@ class AbandonedWriteTest extends AbstractOneNodeTest {
         stalled.join();
         // The write of "first" fills Jetty's buffer, so the next request is still in the socket.
         try (Socket left = sent(request("left", "old", "close"));
+                Socket deleting =
+                        sent(
+                                "DELETE /kv/waiting HTTP/1.1\r\n"
+                                        + "Host: localhost\r\n"
+                                        + "Connection: close\r\n\r\n");
                 Socket waiting = sent(request("waiting", "new", "close"));
                 Socket pipelining =
                         sent(exactly(8192, "first") + request("second", "new", "close"))) {
             left.shutdownOutput(); // For the node, this is the same as a close.
+            deleting.shutdownOutput();
             resumed.completeOnTimeout(null, STALL_MILLIS, TimeUnit.MILLISECONDS);
 
             assertThat(answers(left)).startsWith("HTTP/1.1 503").contains("rejected");
+            assertThat(answers(deleting)).startsWith("HTTP/1.1 503").contains("rejected");
             assertThat(answers(waiting)).startsWith("HTTP/1.1 204");
             assertThat(answers(pipelining).lines().filter(line -> line.startsWith("HTTP/1.1 204")))
                     .hasSize(2);

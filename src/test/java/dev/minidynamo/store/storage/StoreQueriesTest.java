@@ -8,6 +8,7 @@ import static dev.minidynamo.store.storage.StoreFixture.version;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.KeyRange;
 import dev.minidynamo.store.protocol.Reply;
@@ -116,6 +117,22 @@ class StoreQueriesTest {
 
     private static Cell expired(long version) {
         return new Cell.Live(version(version), new byte[1], Cell.DEFAULT_CONTENT_TYPE, 1);
+    }
+
+    @Test
+    void theKeysWithAValueAreNeitherDeletedNorExpiredNorHidden() {
+        fixture.apply("a", live(1, "x"));
+        fixture.apply("deleted", tombstone(2));
+        fixture.apply("expired", expired(3));
+        Key hidden = HiddenKey.PROPOSAL.of(key("a"));
+        List<Reply> stored = new ArrayList<>();
+        fixture.store().apply(hidden, live(4, "x"), stored::add);
+        fixture.loop.runUntil(() -> !stored.isEmpty(), StoreFixture.MINUTE);
+
+        assertThat(fixture.store().byToken(hidden.token())).hasSize(1);
+        assertThat(List.of(key("a"), key("deleted"), key("expired"), hidden))
+                .flatMap(key -> fixture.store().queries().keysWithValue(key.token()))
+                .containsExactly(key("a"));
     }
 
     @Test
