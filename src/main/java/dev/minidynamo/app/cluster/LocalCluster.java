@@ -178,7 +178,7 @@ final class LocalCluster implements NodePlanner {
     }
 
     /** Returns the flags by which a node finds its cluster. */
-    private List<String> clusterFlags(NodeId node, StartFacts facts, StartPlan plan) {
+    List<String> clusterFlags(NodeId node, StartFacts facts, StartPlan plan) {
         if (!isListed(node, plan)) {
             return joinFlag(plan.cluster());
         }

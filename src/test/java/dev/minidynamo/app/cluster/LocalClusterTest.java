@@ -9,6 +9,7 @@ import dev.minidynamo.config.Settings;
 import dev.minidynamo.config.SettingsBinder;
 import dev.minidynamo.process.NodeLaunchSpec;
 import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /** The addresses and flags of nodes that are added or restarted while the cluster runs. */
@@ -97,6 +99,26 @@ class LocalClusterTest {
         assertThat(local.planRestart(before).arguments())
                 .contains("--local-nodes=n1,n2", "--dynamo.join=")
                 .noneMatch(argument -> argument.startsWith("--join"));
+    }
+
+    @Test
+    void theNodesTrustAMemberElsewhereThatJoinNames(@TempDir Path folder) throws IOException {
+        LocalCluster local = withFile(folder, "dynamo.join", "127.0.0.1:21304");
+        ClusterConfig file = cluster(1, 2);
+        Membership saved = new Membership(2, cluster(1, 2, 3, 4), null, false);
+        StartFacts facts =
+                new StartFacts(
+                        "nodes.json",
+                        file,
+                        false,
+                        null,
+                        null,
+                        saved,
+                        folder,
+                        Set.copyOf(file.ids()));
+
+        assertThat(local.clusterFlags(new NodeId("n1"), facts, local.decide(facts)))
+                .contains("--local-nodes=n1,n2,n4");
     }
 
     @Test

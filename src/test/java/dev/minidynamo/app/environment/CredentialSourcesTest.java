@@ -286,8 +286,16 @@ class CredentialSourcesTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"configtree:%s/secrets/", "optional:configtree:%s/none/, configtree:%<s/*/"})
+            strings = {
+                "configtree:%s/secrets/",
+                "optional:configtree:%s/none/, configtree:%<s/*/",
+                "configtree:%s/secrets/, configtree:%<s/empty/",
+                "configtree:%s/earlier/, configtree:%<s/secrets/"
+            })
     void aCommandReadsTheSameFileAsAServer(String pattern) throws IOException {
+        Files.createDirectory(folder.resolve("empty"));
+        Path earlier = Files.createDirectory(folder.resolve("earlier"));
+        Files.writeString(earlier.resolve("dynamo.secret"), "not-" + HUSH);
         set(Source.CONFIG_TREE, "dynamo.secret", HUSH + "\r");
         String imports = pattern.formatted(folder);
         variables.put("SPRING_CONFIG_IMPORT", imports);

@@ -202,9 +202,7 @@ class ACopyIsNotItsOriginalTest {
     }
 
     /** Each node is full, and lacks keys that the others have. */
-    @ParameterizedTest(name = "moved nodes: {0}")
-    @ValueSource(ints = {1, 3})
-    void onlyAWholeClusterThatHasMovedMayLackKeysForWhichItHasNoRoom(int moved) {
+    private static Story fullCluster() {
         Story story =
                 Story.ofNodes(3)
                         .productionTimes()
@@ -216,6 +214,27 @@ class ACopyIsNotItsOriginalTest {
             keys++;
         }
         assertThat(story.holds(N1, key("key-" + (keys - 1)))).isFalse();
+        return story;
+    }
+
+    @Test
+    void aMoveCompletesNoPartitionThatAFullNodeHadYetToFetch() {
+        Story story = fullCluster();
+        story.restartWithEmptyDisk(N1);
+        story.waitFor(seconds(30));
+        assertThat(story.node(N1).catchUp().pendingPartitions()).isPositive();
+
+        THREE.forEach(story::moveFolder);
+        story.waitFor(seconds(30));
+
+        assertThat(story.hasCaughtUp(N1)).isTrue();
+        assertThat(story.node(N1).catchUp().pendingPartitions()).isPositive();
+    }
+
+    @ParameterizedTest(name = "moved nodes: {0}")
+    @ValueSource(ints = {1, 3})
+    void onlyAWholeClusterThatHasMovedMayLackKeysForWhichItHasNoRoom(int moved) {
+        Story story = fullCluster();
 
         THREE.subList(0, moved).forEach(story::moveFolder);
         story.waitFor(seconds(30));
@@ -229,6 +248,8 @@ class ACopyIsNotItsOriginalTest {
     void aCopyOfAWholeClusterLeavesNoTraceInTheOriginal(boolean again) {
         Story real = Story.ofNodes(3).start();
         real.put(N1, SEAT, "Ann", w(3));
+        real.waitFor(seconds(1));
+        int incarnation = real.node(N1).store().watermark().incarnation();
         Story copy = real.fork(THREE.stream().map(real::copyFolder).toList());
         copy.mayBreak("I2", "the original cluster has written the first value");
         copy.startAll();
@@ -245,6 +266,9 @@ class ACopyIsNotItsOriginalTest {
         real.machine(N3).returnToOwnFolder();
         awaitSettled(real);
         assertThat(real.get(N1, SEAT, r(3))).hasValues("Ann");
+        assertThat(real.node(N1).store().watermark().incarnation())
+                .as("the incarnation that only the copy has seen replaced")
+                .isEqualTo(incarnation);
     }
 
     @Test
