@@ -53,7 +53,8 @@ class SavedFoldersIT {
         "516244f4, true,  true,  1",
         "6aaba1fb, true,  true,  1",
         "2ba802d0, true,  true,  1",
-        "06522923, true,  true,  1"
+        "06522923, true,  true,  1",
+        "04f608b8, true,  true,  1"
     })
     void theFoldersOpenWhole(
             String commit, boolean carts, boolean conditions, int setAside, @TempDir Path copy)
