@@ -176,8 +176,12 @@ public sealed class WriteRound extends RequestRound permits SiblingWriteRound {
             if (Reply.Refused.CATCHING_UP.equals(inRead.failedWith)) {
                 return Exclusion.of(Exclusion.Reason.CATCHING_UP);
             }
-            if (inRead.hasFailed() || (node.hasStored() && !inRead.hasReportedCopy())) {
+            if (node.hasStored() && !inRead.hasReportedCopy()) {
                 return Exclusion.of(Exclusion.Reason.NO_EARLIER_COPY);
+            }
+            if (inRead.hasFailed()) {
+                // The failed read decides before the write to the same node fails.
+                return inRead.whyNoAnswer(/* timedOut= */ true);
             }
         }
         return node.hasStored()

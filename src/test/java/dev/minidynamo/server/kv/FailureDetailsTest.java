@@ -48,7 +48,17 @@ class FailureDetailsTest {
         assertThat(detail(new WriteOutcome.Rejected(cause, 3, 2, CONDITIONAL)))
                 .isEqualTo(
                         "n4 cannot serve the request yet: n3 is old; upgrade it. The write has not"
-                            + " taken effect, and never will.");
+                                + " taken effect, and never will.");
+    }
+
+    @Test
+    void onlyARejectedWriteIsSaidToHaveNoEffect() {
+        DecidingCause cause = missed(CONDITIONAL);
+
+        assertThat(detail(new WriteOutcome.Unsettled(cause, 2, CONDITIONAL)))
+                .contains("The write may have taken effect, or may do so later.");
+        assertThat(detail(new WriteOutcome.DiskFull(cause, 0, 2, null, CONDITIONAL)))
+                .contains("The write may still take effect.");
     }
 
     @Test

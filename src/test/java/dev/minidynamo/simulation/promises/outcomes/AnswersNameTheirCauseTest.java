@@ -25,6 +25,8 @@ import dev.minidynamo.store.model.Key;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each answer says which quorum applied, which nodes counted, and why the others did not. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -67,15 +69,15 @@ class AnswersNameTheirCauseTest {
         assertThat(put(w(3)))
                 .isEqualTo(
                         "The write needs 3 nodes (W=3), but n1 can reach only itself and n3. n1"
-                            + " cannot reach n2. Nothing was stored.");
+                                + " cannot reach n2. Nothing was stored.");
         assertThat(put(w(3, STRICT)))
                 .isEqualTo(
                         "A strict write needs 3 of the owners n1, n2 and n3 (W=3), but n1 can reach"
-                            + " only itself and n3. n1 cannot reach n2. Nothing was stored.");
+                                + " only itself and n3. n1 cannot reach n2. Nothing was stored.");
         assertThat(get(r(3)))
                 .isEqualTo(
                         "The read needs 3 answers (R=3), but n1 can reach only itself and n3. n1"
-                            + " cannot reach n2.");
+                                + " cannot reach n2.");
     }
 
     @Test
@@ -85,11 +87,11 @@ class AnswersNameTheirCauseTest {
         assertThat(get(r(2)))
                 .isEqualTo(
                         "n1 and n3 have answered (R=2). n1 cannot reach n2. No node that has"
-                            + " answered has the key.");
+                                + " answered has the key.");
         assertThat(put(w(2)))
                 .isEqualTo(
                         "n1 and n3 have stored it (W=2). n1 cannot reach n2, and keeps a hint for"
-                            + " it.");
+                                + " it.");
     }
 
     @Test
@@ -101,8 +103,43 @@ class AnswersNameTheirCauseTest {
         assertThat(put(w(2)))
                 .matches(
                         "The write needs 2 nodes \\(W=2\\), but only n1 has confirmed it\\. n2 and"
-                            + " n3 did not answer within \\d+ m?s\\. The write may still take"
-                            + " effect\\.");
+                                + " n3 did not answer within \\d+ m?s\\. The write may still take"
+                                + " effect\\.");
+    }
+
+    /** The calls of both rounds wait for n3, and either of them can fail first. */
+    @ParameterizedTest
+    @ValueSource(ints = {100, 200, 300, 400, 500})
+    void aStrictWriteNamesTheFailureOfAnOwnerThatAnswersNeitherRound(int killedAfterMillis) {
+        start(3);
+        story.pauseFor(N3, minutes(10));
+        var write = story.clientOf(N1).put(key, text("v"), w(3, STRICT));
+        story.waitFor(killedAfterMillis);
+        story.killFor(N3, minutes(10));
+
+        assertThat(CauseText.of(story.waitForAnswer(write, seconds(5)), id(N1)))
+                .containsPattern(
+                        "only n1 and n2 have confirmed it. (n3 did not answer|The connection to n3"
+                                + " has failed)");
+    }
+
+    @Test
+    void aReadOfADeletedKeyNamesTheDelete() {
+        start(3);
+        story.delete(N1, key, w(3));
+
+        assertThat(get(r(2))).endsWith("The newest version is a delete.");
+    }
+
+    @Test
+    void aStrictWriteNamesTheQuorumOfItsFirstRound() {
+        start(3);
+        story.cut(N1, N2);
+        story.cut(N1, N3);
+
+        assertThat(put(w(2, STRICT)))
+                .contains("first has to read the version on 2 of the owners", "(N-W+1=2)")
+                .endsWith("Nothing was stored.");
     }
 
     @Test
@@ -124,7 +161,7 @@ class AnswersNameTheirCauseTest {
         assertThat(get(r(2)))
                 .isEqualTo(
                         "The read needs 2 answers (R=2), but only n1 counts. n1 cannot reach n2 and"
-                            + " n3. The fallback n4 does not count without a hint of the key.");
+                                + " n3. The fallback n4 does not count without a hint of the key.");
         assertThat(put(w(2, STRICT)))
                 .isEqualTo(
                         "A strict write needs 2 of the owners n1, n2 and n3 (W=2), but n1 can reach"
@@ -133,7 +170,7 @@ class AnswersNameTheirCauseTest {
         assertThat(put(w(2)))
                 .matches(
                         "n1 and n4 have stored it \\(W=2\\)\\. n4 stands in for n[23]\\. n1 cannot"
-                            + " reach .*");
+                                + " reach .*");
     }
 
     @Test
@@ -153,8 +190,8 @@ class AnswersNameTheirCauseTest {
         assertThat(putIfAbsent())
                 .isEqualTo(
                         "The condition is false: the key has a value that was written through n1."
-                            + " n1 and n3 have answered (a quorum of 2). n1 cannot reach n2."
-                            + " Nothing was changed.");
+                                + " n1 and n3 have answered (a quorum of 2). n1 cannot reach n2."
+                                + " Nothing was changed.");
 
         story.killFor(N3, minutes(10));
         story.waitFor(seconds(5));
