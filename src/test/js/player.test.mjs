@@ -122,6 +122,21 @@ test("the moment of a broken rule is approached, and opens the reason of its req
   assert.equal(`${place(arrived)} ${arrived.request}`, "1 12 still 5");
 });
 
+test("a step shows the key that it is about, and a change shows the key that it adds", () => {
+  const keys = [{ name: "lunch" }, { name: "dinner" }];
+  const film = filmOf([4, 10, 15], { 0: { key: 0 }, 1: { key: 1 } }, { keys });
+  assert.deepEqual([[], ["next"], ["next", "next"], ["next", "back"]].map((events) => after(open("?lesson=a", film), film, ...events).key), [0, 1, 1, 0]);
+  const adding = after(open("?lesson=own", LESSON), LESSON, changed("lesson=own&do=0ms:key:dinner", "same time"));
+  assert.equal(after(adding, filmOf([4], {}, { keys }), { type: "loaded", addsKey: true }).key, 1);
+});
+
+test("a step that plays is linked from its beginning, and the browser's Back stops it", () => {
+  const playing = after(open("?lesson=a&step=2", LESSON, { calm: false }), LESSON, { type: "tick", millis: 1 });
+  assert.equal(playing.activity.is, "playing");
+  assert.equal(addressOf(playing), "?lesson=a&step=2");
+  assert.equal(after(playing, LESSON, { type: "navigated", search: "?lesson=a&step=0" }).activity.is, "still");
+});
+
 // ---- seeded sequences of events
 
 /** Returns a function that draws whole numbers below its argument, by a linear congruential generator. */
