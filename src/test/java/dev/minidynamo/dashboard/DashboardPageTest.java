@@ -190,18 +190,12 @@ class DashboardPageTest extends AbstractDashboardTest {
     }
 
     @Test
-    void theLookupHasTheVersionsOfNodesThatDoNotReportTheirCopies() throws Exception {
+    void theLookupCallsTheCopiesOfNodesThatDoNotReportThemUnknown() throws Exception {
         for (String path : List.of("/?key=cat", "/events/state?page=live&key=cat")) {
             await().untilAsserted(() ->
                     assertThat(body(get(path)))
-                            .contains(
-                                    "9f3a7c2100000000",
-                                    ">stale<",
-                                    ">newest<",
-                                    ">12 B<",
-                                    "hint for n2, written at",
-                                    "> by n1",
-                                    ">108213091029120000-n1-9f3a<"));
+                            .contains("What each node holds", ">unknown<")
+                            .doesNotContain(">no copy<"));
         }
     }
 
