@@ -171,7 +171,12 @@ class TerminalDemosIT {
     }
 
     private void check(Step step) throws IOException {
-        ManualCommands.assertPrinted(step, shellFor(step).paste(step.command()));
+        // Java reports the options that the tests give it, which a reader of the page has not set.
+        String printed =
+                shellFor(step)
+                        .paste(step.command())
+                        .replaceAll("(?m)^Picked up JAVA_TOOL_OPTIONS.*\\R", "");
+        ManualCommands.assertPrinted(step, printed);
     }
 
     private ManualShell shellFor(Step step) throws IOException {

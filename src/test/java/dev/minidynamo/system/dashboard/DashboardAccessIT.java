@@ -148,7 +148,8 @@ class DashboardAccessIT extends DashboardFixture {
 
         page.getByLabel("Kill n2").press("Enter");
 
-        seen(page.locator("h1")).hasText("This stops all writes");
+        seen(page.locator("#confirm")).isVisible();
+        seen(page.locator("#confirm")).containsText("This stops all writes");
         assertThat(cluster.alive("n2")).isTrue();
     }
 
