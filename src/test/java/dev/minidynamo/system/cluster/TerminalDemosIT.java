@@ -171,10 +171,13 @@ class TerminalDemosIT {
     }
 
     private void check(Step step) throws IOException {
+        // verify ends with 1 if it names a key that differs.
+        String command =
+                step.command() + (step.output().contains("key differs.") ? " || [ $? -eq 1 ]" : "");
         // Java reports the options that the tests give it, which a reader of the page has not set.
         String printed =
                 shellFor(step)
-                        .paste(step.command())
+                        .paste(command)
                         .replaceAll("(?m)^Picked up JAVA_TOOL_OPTIONS.*\\R", "");
         ManualCommands.assertPrinted(step, printed);
     }
