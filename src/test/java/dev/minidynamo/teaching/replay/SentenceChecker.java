@@ -55,7 +55,9 @@ final class SentenceChecker {
         addRepetitions();
     }
 
-    void check(String text) {
+    void check(String step) {
+        // A refusal ends its step with the coordinator's sentences, which CauseChecker checks.
+        String text = step.replaceFirst("( answers: (?:The|A|n\\d) [^.]*\\.) .*", "$1");
         for (String sentence : text.substring(0, text.length() - 1).split("\\. ")) {
             String form =
                     forms.keySet().stream()
