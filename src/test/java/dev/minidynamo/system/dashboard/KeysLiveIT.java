@@ -229,9 +229,7 @@ class KeysLiveIT extends DashboardFixture {
         page.locator("#delete-folder-confirmed").click();
         seen(page.locator("#job .message")).containsText("the list needs 2 of the owners");
         page.navigate(list);
-        seen(page.locator(".job").last())
-                .containsText(
-                        "Try again when all nodes are up and connected. Details: n1 answered");
+        seen(page.locator(".job").last()).containsText("n1 cannot reach n2 and n3. Retry");
         page.getByLabel("Dismiss the result of Delete kept/").click();
         page.waitForURL(list);
         seen(page.getByText("Delete kept/")).hasCount(0);

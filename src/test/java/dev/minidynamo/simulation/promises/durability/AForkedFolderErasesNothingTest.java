@@ -138,6 +138,7 @@ class AForkedFolderErasesNothingTest {
     @Tag("slow")
     void twoOtherNodesLoseNothing(Others others) {
         theOtherNodesLoseNothing(3, others, false);
+        theOtherNodesLoseNothing(3, others, true);
     }
 
     @ParameterizedTest(name = "{0} nodes, the others {1}, whole folders: {2}")
@@ -163,7 +164,7 @@ class AForkedFolderErasesNothingTest {
 
         long off = others == Others.ARE_OFF_FOR_LONG ? 2 * GRACE : 200;
         real.killFor(N1, off);
-        // A cluster of backups has another branch, which only a copy of its folder forgets.
+
         real.replaceFolder(N1, whole ? fork.snapshot(N1) : fork.copyFolder(N1));
         switch (others) {
             case RUN -> {}
@@ -175,12 +176,19 @@ class AForkedFolderErasesNothingTest {
         for (int i = 1; i < nodes; i++) {
             assertThat(real.node(i).antiEntropy().status().buriedAsReaped()).isZero();
         }
-        assertThat(real.reasonsToEnd())
-                .isNotEmpty()
-                .allMatch(why -> why.startsWith("n1: " + FolderHistoryCheck.REFUSED));
-        assertThat(real.node(N2).status().problems().getFirst().text())
-                .startsWith("This node refuses the data folder of n1")
-                .contains("move it away", "cp -r");
+        String problem = real.node(N2).status().problems().getFirst().text();
+        if (whole) {
+            // Snapshots keep the id of their cluster, so only the history of removals tells them
+            // apart.
+            assertThat(real.reasonsToEnd())
+                    .isNotEmpty()
+                    .allMatch(why -> why.startsWith("n1: " + FolderHistoryCheck.REFUSED));
+            assertThat(problem)
+                    .startsWith("This node refuses the data folder of n1")
+                    .contains("move it away", "cp -r");
+        } else {
+            assertThat(problem).contains("belongs to another cluster than that of n1");
+        }
         // A node that was off for longer than the grace needs all other owners to catch up.
         if (others == Others.RUN || others == Others.RESTART) {
             assertThat(LATER).allMatch(key -> exists(real, key, 2));
