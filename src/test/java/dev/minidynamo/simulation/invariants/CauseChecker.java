@@ -122,10 +122,15 @@ public final class CauseChecker {
         InvariantViolation.check(holds, "I15", () -> problem + ": " + text);
     }
 
-    /** Whether some round of the request has the answer that a vote implies. */
+    /**
+     * Whether some round of the request has the answer that a vote implies. The read before the
+     * write of a cart decides nothing, so it is left out.
+     */
     private static boolean fitsRounds(Vote vote, ReplicaAnswersReport rounds) {
-        List<ReplicaAnswer> answers = new ArrayList<>(rounds.asked().replicas());
-        answers.addAll(rounds.stored().replicas());
+        List<ReplicaAnswer> answers = new ArrayList<>(rounds.stored().replicas());
+        if (rounds.strict() || answers.isEmpty()) {
+            answers.addAll(rounds.asked().replicas());
+        }
         rounds.steps().forEach(step -> answers.addAll(step.round().replicas()));
         List<Kind> kinds =
                 answers.stream()
