@@ -98,7 +98,11 @@ class ClientCommandsTest extends CommandLineFixture {
     void faultAsksTheDashboardToWait(String action, String route) throws IOException {
         try (KeyValueStub stub = new KeyValueStub(n -> 200)) {
             assertThat(run(("fault " + action + " --url=" + stub.uri()).split(" "))).isZero();
-            assertThat(stub.asked()).containsExactly("POST /control/" + route + "?wait=true");
+            assertThat(stub.asked())
+                    .singleElement()
+                    .asString()
+                    .startsWith("POST /control/" + route + " {")
+                    .contains("\"wait\":true");
         }
     }
 
