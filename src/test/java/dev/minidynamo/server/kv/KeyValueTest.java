@@ -339,7 +339,7 @@ class KeyValueTest extends AbstractOneNodeTest {
                 .contains(
                         "n1 did not answer within 50 ms. Retry",
                         "\"why\":\"The read needs 1 answer (R=1), but no node has answered. n1 did"
-                            + " not answer within 50 ms.\"");
+                                + " not answer within 50 ms.\"");
 
         RawHttp.Answer list = get("/kv?prefix=a&timeout=50");
         assertThat(list.status()).isEqualTo(503);

@@ -141,7 +141,7 @@ final class BigScreenClaims {
                 m -> nodes(m, 1).count() >= 2 && each(m, 1, stored));
         claim(
                 "^The write needs 2 nodes \\(W=2\\), but (?:no node|only (n\\d)) (?:has confirmed"
-                    + " it|counts)\\.",
+                        + " it|counts)\\.",
                 m -> each(m, 1, stored));
         claim("n\\d keeps (?:a hint|hints) for NODES\\.", m -> each(m, 1, hasOrAwaits));
         claim(
@@ -180,7 +180,7 @@ final class BigScreenClaims {
                                 && !visibleAt.get(found.getFirst()).contains(m.group(1)));
         claim(
                 "(?:No node that has answered has the key|The newest version is a delete|All values"
-                    + " have been deleted or have expired)\\.",
+                        + " have been deleted or have expired)\\.",
                 _ -> found.isEmpty());
         claim(
                 "^NODES (?:has|have) answered \\(R=2\\)\\.",
@@ -191,7 +191,7 @@ final class BigScreenClaims {
         List<String> owners = owners();
         claim(
                 "^A strict (?:read|write) (?:needs|first has to read the version on) 2 of the"
-                    + " owners NODES \\([^)]*=2\\), but [^.]*\\.",
+                        + " owners NODES \\([^)]*=2\\), but [^.]*\\.",
                 m -> Set.copyOf(owners).equals(Set.copyOf(nodes(m, 1).toList())));
         claim(
                 "^The (?:read|write) needs 2 (?:answers|nodes) \\([RW]=2\\), but [^.]*\\.",
@@ -210,13 +210,13 @@ final class BigScreenClaims {
         // The nodes keep no trace of these facts. In the simulator, CauseChecker checks them.
         claim(
                 "NODES (?:had not answered yet|did not answer|(?:is|are) still catching"
-                    + " up|(?:was|were) not asked|(?:has|have) (?:refused|stored it"
-                    + " too|restarted)|do(?:es)? not count)[^.]*\\.",
+                        + " up|(?:was|were) not asked|(?:has|have) (?:refused|stored it"
+                        + " too|restarted)|do(?:es)? not count)[^.]*\\.",
                 _ -> true);
         claim(
                 "(?:The (?:request|connection) to NODES|A hint on the same disk|Only a hint that|In"
-                    + " strict mode, a hint|The write may still|The nodes that did not answer|A"
-                    + " strict request has to store)[^.]*\\.",
+                        + " strict mode, a hint|The write may still|The nodes that did not answer|A"
+                        + " strict request has to store)[^.]*\\.",
                 _ -> true);
     }
 

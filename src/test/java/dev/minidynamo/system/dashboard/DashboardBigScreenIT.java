@@ -34,7 +34,7 @@ class DashboardBigScreenIT extends DashboardFixture {
         screen.shows(
                 screen.answer("Put milk, eggs"),
                 "stored n2 and n3 have stored it (W=2). n2 cannot reach n1, and keeps a hint for"
-                    + " it.");
+                        + " it.");
         screen.shows(
                 screen.answer("Put tea"),
                 "refused The write needs 2 nodes (W=2), but n1 can reach only itself.");

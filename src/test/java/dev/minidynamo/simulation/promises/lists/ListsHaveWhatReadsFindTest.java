@@ -111,7 +111,7 @@ class ListsHaveWhatReadsFindTest {
         assertThat(CauseText.of(refusal.cause(), new NodeId("n1")))
                 .isEqualTo(
                         "For some keys, the list needs 3 of the owners n1, n2 and n3 (R=3), but"
-                            + " only n1 and n2 count. n1 cannot reach n3.");
+                                + " only n1 and n2 count. n1 cannot reach n3.");
         assertThat(refusal.answered()).isEqualTo(2);
         assertThat(refusal.needed()).isEqualTo(3);
     }
