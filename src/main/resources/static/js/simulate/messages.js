@@ -35,7 +35,11 @@ export class Messages {
       this.choose(this.sentence(message));
     };
     element.addEventListener("click", chosen);
-    element.addEventListener("keydown", (event) => event.key === "Enter" && chosen());
+    element.addEventListener("keydown", (event) => {
+      if (event.key !== "Enter") return;
+      event.preventDefault(); // or the same key would press the menu's button, which gets the focus
+      chosen();
+    });
     return element;
   }
 
