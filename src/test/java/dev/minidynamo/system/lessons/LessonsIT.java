@@ -747,7 +747,9 @@ class LessonsIT {
         page.locator("#menu button[value=lose]").click();
 
         seen(page.locator("#pins")).containsText("a message n3→n1 is lost");
-        page.reload();
+        // A lost message is drawn only for a short time after it was sent.
+        page.waitForURL("**do=*lose**");
+        page.navigate(page.url().replaceFirst("event=\\d+", "event=12"));
         seen(page.locator(".chip-message[data-kind=lost] title")).hasText(text + " (lost)");
     }
 
