@@ -27,7 +27,7 @@ public record CellPreview(
      */
     public static final int MAX_CHARACTERS = 40;
 
-    /** The same limit for a terminal, of which a value may take a few lines. */
+    /** The number of characters of a value that a terminal shows. */
     private static final int MAX_CHARACTERS_IN_TERMINAL = 200;
 
     /**

@@ -21,7 +21,7 @@ public final class ConfigTrees {
     private ConfigTrees() {}
 
     /**
-     * Reads a setting as a server would, for the commands, which do not start Spring Boot. Returns
+     * Reads a setting as a server would. The commands use this, as they run without Spring. Returns
      * null if no folder has its file.
      *
      * @param imports the value of {@link #VARIABLE}

@@ -13,7 +13,7 @@ const word = ({ value: text }) => text.replace(/[,:]/g, " ").trim();
 
 let whom = [];
 
-// Opens the menu for n1, for n1 and n2, for the first message from n1 to n2 ("n1 n2 1"), or for nobody in particular, which is the ring.
+// Opens the menu for the target's data-act: a node ("n1"), a link ("n1 n2"), a message ("n1 n2 1") or the ring ("").
 export function openMenu(target, film, event, address, keyName) {
   whom = target.dataset.act.split(" ").filter(Boolean);
   const state = film.states[film.events[event].states[film.nodes.indexOf(whom[0])]];

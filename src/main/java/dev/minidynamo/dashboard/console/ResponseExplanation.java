@@ -7,7 +7,7 @@ import java.util.Locale;
  *
  * @param mayBeOld whether a read may have missed the last write
  * @param headline the outcome and its reason
- * @param reason the reason alone, for a page that shows the outcome beside it
+ * @param reason the headline without the outcome
  */
 public record ResponseExplanation(
         Outcome outcome, boolean mayBeOld, String headline, String reason) {

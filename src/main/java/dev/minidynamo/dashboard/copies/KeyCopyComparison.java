@@ -154,7 +154,7 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
     }
 
     /**
-     * Describes what a node has, for the pages.
+     * Describes a node's copy of a key as the dashboard shows it.
      *
      * @param cart whether each value is listed with its own version
      */

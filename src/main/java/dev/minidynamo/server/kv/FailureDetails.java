@@ -115,7 +115,8 @@ record FailureDetails(String why, String advice) {
     }
 
     /**
-     * A conditional delete needs space too, so its client is told to delete without a condition.
+     * Advises the client how to free disk space. A conditional delete needs space itself, so it
+     * cannot be used for that.
      */
     private static String howToMakeRoom(WriteOutcome.DiskFull write) {
         boolean conditional = !write.rounds().steps().isEmpty();

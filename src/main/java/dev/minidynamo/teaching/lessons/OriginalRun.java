@@ -54,7 +54,7 @@ final class OriginalRun {
                 .toList();
     }
 
-    /** Returns no events, for a step that only the visitor's run has. */
+    /** Returns an empty span. It stands for a step that the original run does not have. */
     StepComparison.Span nothing() {
         return upTo(event);
     }

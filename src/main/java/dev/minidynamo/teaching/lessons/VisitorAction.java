@@ -89,7 +89,7 @@ public record VisitorAction(String text, long micros, List<String> words) {
         return words.get(place);
     }
 
-    /** Like {@link #word}, for an argument that is a number from 1 to 999. */
+    /** Returns the argument at this place, which must be a number from 1 to 999. */
     int number(int place) {
         String digits = word(place);
         if (digits.length() > 3
