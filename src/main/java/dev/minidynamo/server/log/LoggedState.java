@@ -5,6 +5,7 @@ final class LoggedState {
     private final LineLimiter limiter = new LineLimiter();
     private boolean holds;
     private boolean logged;
+    private boolean lineOutdated;
     private long changedMillis;
     private long lastedMillis;
 
@@ -15,11 +16,19 @@ final class LoggedState {
             lastedMillis = nowMillis - changedMillis;
             changedMillis = nowMillis;
         }
-        if (logged == holds || !limiter.tryAcquire(nowMillis)) {
+        boolean needsLine = logged != holds || (holds && lineOutdated);
+        if (!needsLine || !limiter.tryAcquire(nowMillis)) {
             return false;
         }
         logged = holds;
+        lineOutdated = false;
         return true;
+    }
+
+    /** Has the state logged again while it holds, because its line is no longer true. */
+    void outdateLine(long nowMillis) {
+        lineOutdated = true;
+        changedMillis = nowMillis;
     }
 
     boolean holds() {

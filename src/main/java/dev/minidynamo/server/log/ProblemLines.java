@@ -12,6 +12,7 @@ import java.util.Map;
 final class ProblemLines {
     private final LogLines lines;
     private final Map<String, LoggedState> states = new LinkedHashMap<>();
+    private String obstacleToCatchingUp = "";
 
     ProblemLines(LogLines lines) {
         this.lines = lines;
@@ -31,6 +32,13 @@ final class ProblemLines {
         states.values().removeIf(state -> state.isOver(nowMillis));
         for (NodeProblem problem : problems) {
             LoggedState state = states.computeIfAbsent(problem.subject(), _ -> new LoggedState());
+            // This text says what the operator has to do next, which changes as members start. In
+            // the other texts, mostly figures change.
+            if (problem.subject().equals(NodeProblem.CATCHING_UP)
+                    && !problem.text().equals(obstacleToCatchingUp)) {
+                obstacleToCatchingUp = problem.text();
+                state.outdateLine(nowMillis);
+            }
             if (state.update(true, nowMillis)) {
                 lines.write(Level.WARN, "%s%s", problem.text(), state.delay(nowMillis));
             }

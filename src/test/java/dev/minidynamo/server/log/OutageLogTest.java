@@ -446,6 +446,26 @@ class OutageLogTest {
     }
 
     @Test
+    void aNodeThatCannotCatchUpLogsEachNewObstacle() {
+        for (String obstacle : List.of("Start n1.", "Restart n2 with --join.")) {
+            problems = List.of(new NodeProblem(NodeProblem.CATCHING_UP, obstacle));
+            pass(900);
+        }
+
+        assertThat(lines).containsExactly("WARN Start n1.", "WARN Restart n2 with --join.");
+    }
+
+    @Test
+    void aProblemWhoseFiguresChangeIsLoggedOnce() {
+        for (String lead : List.of("70 s ahead.", "71 s ahead.")) {
+            problems = List.of(new NodeProblem(NodeProblem.CLOCK, lead));
+            pass(900);
+        }
+
+        assertThat(lines).containsExactly("WARN 70 s ahead.");
+    }
+
+    @Test
     void theEndOfEachKindOfProblemHasItsOwnWords() throws IllegalAccessException {
         List<String> ends = new ArrayList<>();
         for (Field constant : NodeProblem.class.getFields()) {
