@@ -204,7 +204,8 @@ public final class TestNode implements AutoCloseable {
                 new ConditionalWriteCoordinator(
                         node, coordinator, versions, new SplittableRandom());
         BatchCoordinator batches = new BatchCoordinator(node, coordinator, limits);
-        ListCoordinator lists = new ListCoordinator(node, coordinator, versions, batches.window());
+        ListCoordinator lists =
+                new ListCoordinator(node, coordinator, _ -> null, versions, batches.window());
         waiting =
                 new WaitingReads(
                         node, coordinator, lists, versions::nowMillis, limits.maxLargeReadBytes());

@@ -14,6 +14,7 @@ import dev.minidynamo.store.extensions.batches.BatchListener;
 import dev.minidynamo.store.extensions.batches.OperationWindow;
 import dev.minidynamo.store.extensions.lists.ListCoordinator;
 import dev.minidynamo.store.extensions.lists.ListOutcome;
+import dev.minidynamo.store.extensions.lists.OwnCopies;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.KeyRange;
 import dev.minidynamo.store.model.NodeId;
@@ -121,6 +122,7 @@ final class ListMutants {
                     protected ListCoordinator listCoordinator(
                             NodeContext nodeContext,
                             QuorumCoordinator coordinator,
+                            OwnCopies ownCopies,
                             VersionSource versionSource,
                             OperationWindow window) {
                         Transport aligning =
@@ -129,6 +131,7 @@ final class ListMutants {
                         return super.listCoordinator(
                                 nodeContext.withTransport(aligning),
                                 coordinator,
+                                ownCopies,
                                 versionSource,
                                 window);
                     }
@@ -233,10 +236,11 @@ final class ListMutants {
                     protected ListCoordinator listCoordinator(
                             NodeContext nodeContext,
                             QuorumCoordinator coordinator,
+                            OwnCopies ownCopies,
                             VersionSource versionSource,
                             OperationWindow window) {
                         return new ListCoordinator(
-                                nodeContext, coordinator, versionSource, window) {
+                                nodeContext, coordinator, ownCopies, versionSource, window) {
                             @Override
                             public void list(
                                     Request.ListKeys page,

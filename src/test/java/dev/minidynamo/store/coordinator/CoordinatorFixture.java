@@ -30,7 +30,9 @@ import dev.minidynamo.store.version.ExactVersionSource;
 import dev.minidynamo.store.version.VersionSource;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -60,9 +62,13 @@ public final class CoordinatorFixture implements Transport {
     /** Whether the coordinator has yet to store a bound for its timestamps. */
     boolean diskHangs;
 
+    /** What lists find in the coordinator's own store. */
+    public final Map<Key, Cell> ownCopies = new HashMap<>();
+
     WriteOutcome written;
     public ReadOutcome read;
     public ListOutcome listed;
+    public int listCost;
 
     /**
      * @param siblings the prefixes of keys that keep siblings
@@ -85,7 +91,11 @@ public final class CoordinatorFixture implements Transport {
                         node, versions, new SplittableRandom(1), CoordinatorOptions.of(64 << 20));
         lists =
                 new ListCoordinator(
-                        node, coordinator, versions, new OperationWindow(scheduler(), 4 << 20));
+                        node,
+                        coordinator,
+                        ownCopies::get,
+                        versions,
+                        new OperationWindow(scheduler(), 4 << 20));
     }
 
     private static List<NodeId> order(Ring ring) {
@@ -243,6 +253,17 @@ public final class CoordinatorFixture implements Transport {
     public void list(Request.ListKeys request) {
         OperationOptions options = OperationOptions.of(2, QuorumMode.SLOPPY, 1_000);
         lists.list(request, /* withValues= */ false, options, o -> listed = o);
+    }
+
+    public void listWithValues() {
+        lists.listWithCost(
+                new Request.ListKeys(KeyRange.ALL, false, 10),
+                /* withValues= */ true,
+                OperationOptions.of(2, QuorumMode.SLOPPY, 1_000),
+                (outcome, cost) -> {
+                    listed = outcome;
+                    listCost = cost;
+                });
     }
 
     // ---- what the nodes do

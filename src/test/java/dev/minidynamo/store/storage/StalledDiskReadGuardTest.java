@@ -34,12 +34,18 @@ class StalledDiskReadGuardTest {
                         () -> answer.accept("given up")));
     }
 
+    private static boolean isReadWithoutWaiting(RealStoreFixture fixture, int key) {
+        return fixture.ask(store -> store.readWithoutWaiting(RealStoreFixture.key(key)) != null);
+    }
+
     @Test
     void readsAreGivenUpWhileTheDiskHangsAndGoOnAfterwards() throws IOException {
         StoreOptions options = StoreOptions.defaults("test", RealStoreFixture.NODE);
         try (RealStoreFixture fixture = new RealStoreFixture(directory, options, sentence -> {})) {
             fixture.write(10, 1, i -> RealStoreFixture.cell(i, NOW));
             assertThat(read(fixture, 1)).startsWith("Found");
+            assertThat(isReadWithoutWaiting(fixture, 1)).isTrue();
+            assertThat(isReadWithoutWaiting(fixture, 99)).isFalse();
 
             fixture.disk.hang();
             fixture.ask(store -> {
@@ -47,6 +53,7 @@ class StalledDiskReadGuardTest {
                 return true;
             });
             await().until(() -> fixture.ask(store -> store.readGuard.isDiskSlow()));
+            assertThat(isReadWithoutWaiting(fixture, 1)).isFalse();
             assertThat(read(fixture, 1)).isEqualTo("given up");
             assertThat(read(fixture, 2)).isEqualTo("given up");
             assertThat(read(fixture, 99)).startsWith("Missing");

@@ -14,9 +14,13 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.replica.LargeReadLimit;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -67,6 +71,68 @@ class ListOperationTest {
         assertThat(fixture.coordinator.status().modes())
                 .extracting(CoordinatorStatus.ModeStatus::listed)
                 .containsExactlyInAnyOrder(0L, 1L);
+    }
+
+    private static Cell.Live value(long writtenMillis, int bytes) {
+        return new Cell.Live(
+                CoordinatorFixture.version(writtenMillis),
+                new byte[bytes],
+                Cell.DEFAULT_CONTENT_TYPE,
+                Cell.NEVER);
+    }
+
+    /** Lets the two other owners list the keys with a value, while the coordinator has its own. */
+    private void agreeOn(Cell.Live agreed, Cell own, String... keys) {
+        List<Reply.PageEntry> entries = new ArrayList<>();
+        for (String name : keys) {
+            Key key = Key.utf8(name);
+            fixture.ownCopies.put(key, own);
+            entries.add(
+                    new Reply.PageEntry(
+                            key, agreed.version(), agreed.valueBytes(), Long.MAX_VALUE));
+        }
+        fixture.listWithValues();
+        fixture.lists(0, new Reply.Page(entries, false));
+        fixture.lists(1, new Reply.Page(entries, false));
+        fixture.silence();
+    }
+
+    private List<Cell.Live> listedValues() {
+        return ((ListOutcome.Page) fixture.listed).values().stream().flatMap(List::stream).toList();
+    }
+
+    @Test
+    void agreedValuesComeFromTheCoordinatorsStoreAndCountAsRequests() {
+        Cell.Live agreed = value(WRITTEN, LargeReadLimit.MAX_SMALL_BYTES);
+
+        agreeOn(agreed, agreed, "a", "b", "c");
+
+        assertThat(listedValues()).containsExactly(agreed, agreed, agreed);
+        assertThat(fixture.listCost).as("three pages and three values, in reads").isEqualTo(2);
+        assertThat(fixture.coordinator.status().inFlightBytes()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {WRITTEN - 1, WRITTEN + 1})
+    void anOwnCopyOfAnotherVersionIsNotListed(long ownMillis) {
+        Cell.Live agreed = value(WRITTEN, 1);
+
+        agreeOn(agreed, value(ownMillis, 1), "a");
+
+        assertThat(fixture.listed).isNull();
+        fixture.reads(2, "a", new Reply.Found(agreed));
+        assertThat(listedValues()).containsExactly(agreed);
+    }
+
+    @Test
+    void aLargeValueIsRequestedFromTheReplicaWhichLimitsSuchReads() {
+        Cell.Live large = value(WRITTEN, LargeReadLimit.MAX_SMALL_BYTES + 1);
+
+        agreeOn(large, large, "a");
+
+        assertThat(fixture.listed).isNull();
+        fixture.reads(2, "a", new Reply.Found(large));
+        assertThat(listedValues()).containsExactly(large);
     }
 
     @Test
