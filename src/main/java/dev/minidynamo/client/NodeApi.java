@@ -86,8 +86,12 @@ public final class NodeApi {
     // ---- what a node stores
 
     /** Reads a key once, from any server that has the route. {@link KeyClient} needs a node. */
-    public NodeResult<Response> read(String key) {
-        return withKeyToken("GET", "/kv/" + EncodedKey.encode(key), null, Response.class);
+    public NodeResult<Response> read(String key, KeyQuery query) {
+        return withKeyToken(
+                "GET",
+                "/kv/" + EncodedKey.encode(key) + query.asQueryString(),
+                null,
+                Response.class);
     }
 
     public NodeResult<LocalCopiesReport> copies(LocalCopiesReport.Query query) {

@@ -98,7 +98,7 @@ class NodeClientTest {
             NodeApi first = client.at(new Server("n1", values.uri().toString()), timeout);
             NodeApi second = client.at(new Server("n2", rest.uri().toString()), timeout);
 
-            first.read("k");
+            first.read("k", KeyQuery.NONE);
             first.copies(new LocalCopiesReport.Query(List.of()));
             first.hints("n2", "0");
             first.notes(0, 0);

@@ -5,6 +5,7 @@ import dev.minidynamo.cli.bench.LoadRun.Phase;
 import dev.minidynamo.cli.bench.YcsbWorkload.Operation;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.config.CommandException;
 import dev.minidynamo.server.replication.HttpConnection;
 
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,12 @@ final class LoadClient extends Thread {
     private final SplittableRandom random = new SplittableRandom();
     private int target;
 
+    /** The reason why the latest failed request has failed. */
+    private String lastError = "";
+
+    /** The key whose insert has not been acknowledged yet, or null. */
+    private @Nullable Long keyToInsert;
+
     /**
      * The connection that waits for an answer, or null. At the end of the run, another thread
      * closes this connection.
@@ -94,15 +101,29 @@ final class LoadClient extends Thread {
     }
 
     /**
-     * Stores the next key, and repeats the request until it succeeds. Returns false if no key is
-     * left.
+     * Stores the next key. A failed request is repeated until each target has been asked and the
+     * timeout has passed. Returns false if no key is left, or if the key could not be stored.
      */
     private boolean store() {
         Long key = run.nextToLoad();
-        while (key != null && run.phase() == Phase.LOAD && send(key, true) == FAILED) {
+        if (key == null) {
+            return false;
+        }
+        long deadline = System.nanoTime() + options.timeout.toNanos();
+        for (int attempt = 1; run.phase() == Phase.LOAD && send(key, true) == FAILED; attempt++) {
+            if (attempt >= connections.length
+                    && System.nanoTime() - deadline > 0
+                    && run.phase() == Phase.LOAD) {
+                giveUpLoading(lastError);
+                return false;
+            }
             target = (target + 1) % connections.length;
         }
-        return key != null;
+        return true;
+    }
+
+    private void giveUpLoading(String error) {
+        run.giveUp(CommandException.UNAVAILABLE, "the keys could not be stored: " + error);
     }
 
     private boolean operate() {
@@ -111,17 +132,34 @@ final class LoadClient extends Thread {
             return true;
         }
         Operation operation = options.workload.next(random);
-        boolean writes = operation == Operation.UPDATE || operation == Operation.INSERT;
-        long key = operation == Operation.INSERT ? run.newKey() : run.existingKey(random);
-        int status = send(key, writes);
-        if (status != FAILED && operation == Operation.MODIFY) {
-            writes = true;
-            status = send(key, true);
-        }
+        int status =
+                switch (operation) {
+                    case READ -> send(run.existingKey(random), false);
+                    case UPDATE -> send(run.existingKey(random), true);
+                    case MODIFY -> modify(run.existingKey(random));
+                    case INSERT -> insert();
+                };
         if (status != FAILED) {
-            run.count(writes, System.nanoTime() - due, status == NOT_FOUND);
+            run.count(operation != Operation.READ, System.nanoTime() - due, status == NOT_FOUND);
         }
         return true;
+    }
+
+    private int modify(long key) {
+        return send(key, false) == FAILED ? FAILED : send(key, true);
+    }
+
+    /** Inserts a new key, or the key of this client's previous insert if that has failed. */
+    private int insert() {
+        long key = keyToInsert == null ? run.inserted.reserve() : keyToInsert;
+        int status = send(key, true);
+        if (status == FAILED) {
+            keyToInsert = key;
+        } else {
+            keyToInsert = null;
+            run.inserted.acknowledge(key);
+        }
+        return status;
     }
 
     /** Sends a request. Returns the status, or counts the error and returns {@link #FAILED}. */
@@ -145,8 +183,10 @@ final class LoadClient extends Thread {
                 run.succeed();
                 return response.status();
             }
-            if (response.status() >= 400 && response.status() < 500) {
-                run.refuse(error); // the request would fail again
+            if (response.status() == BAD_REQUEST) {
+                run.giveUp(CommandException.USAGE, "the requests are invalid: " + error);
+            } else if (response.status() / 100 == 4 && run.phase() == Phase.LOAD) {
+                giveUpLoading(error); // the request would fail again
             }
             fail(error);
         } catch (SocketTimeoutException e) {
@@ -161,6 +201,7 @@ final class LoadClient extends Thread {
 
     private void fail(String error) {
         connectionInUse = null;
+        lastError = error;
         run.fail(error);
         LockSupport.parkNanos(ERROR_BACKOFF_NANOS);
     }
@@ -170,13 +211,14 @@ final class LoadClient extends Thread {
             return null;
         }
         if (response.status() < 200 || response.status() >= 300) {
-            // The reason says which option is wrong. Other reasons would differ for each request.
+            // A measurement counts its errors by their text, so it leaves out the node's sentence,
+            // which can differ for each request.
             String why =
-                    response.status() == BAD_REQUEST
+                    response.status() == BAD_REQUEST || run.phase() == Phase.LOAD
                             ? new NodeClient.Response(
-                                            BAD_REQUEST,
+                                            response.status(),
                                             new String(response.body(), StandardCharsets.UTF_8))
-                                    .detail()
+                                    .why()
                             : "";
             return "status "
                     + response.status()

@@ -13,9 +13,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import java.util.function.ObjDoubleConsumer;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
@@ -53,7 +55,7 @@ public final class LoadRun {
     }
 
     private final ZipfianDistribution popularity;
-    private final AtomicLong inserted;
+    final InsertedKeys inserted;
     final RequestPacer pacer;
     final BenchOptions options;
     final List<URI> targets;
@@ -72,7 +74,7 @@ public final class LoadRun {
     private final LongAdder failed = new LongAdder();
     private final Map<String, Long> errors = new ConcurrentSkipListMap<>();
     private volatile Phase phase = Phase.LOAD;
-    private volatile @Nullable String refusal;
+    private volatile @Nullable CommandException refusal;
 
     /**
      * @param progress receives the current step and its progress, from 0 to 1, about twice a second
@@ -82,7 +84,7 @@ public final class LoadRun {
         this.targets = targets;
         this.progress = progress;
         this.popularity = new ZipfianDistribution(options.keys);
-        this.inserted = new AtomicLong(options.keys);
+        this.inserted = new InsertedKeys(options.keys);
         this.pacer = new RequestPacer(options.rate);
     }
 
@@ -95,17 +97,13 @@ public final class LoadRun {
         return key < options.keys ? Long.valueOf(key) : null;
     }
 
-    long newKey() {
-        return inserted.getAndIncrement();
-    }
-
     /**
      * Returns a random existing key. Popular keys are more likely; in workload D, these are the
      * newest keys.
      */
     long existingKey(RandomGenerator random) {
         return options.workload == YcsbWorkload.D
-                ? Math.max(0, inserted.get() - 1 - popularity.rank(random))
+                ? inserted.recent(popularity.rank(random))
                 : popularity.scrambled(random);
     }
 
@@ -129,44 +127,70 @@ public final class LoadRun {
         }
     }
 
-    /** Ends the loading phase, because a node refuses the keys permanently. */
-    void refuse(String reason) {
-        if (phase == Phase.LOAD) {
-            refusal = reason;
-            phase = Phase.STOP;
+    /** Ends the run without a result. The first reason is reported. */
+    synchronized void giveUp(int exitStatus, String reason) {
+        if (refusal == null) {
+            refusal =
+                    new CommandException(exitStatus, reason.endsWith(".") ? reason : reason + ".");
         }
     }
 
     /** Runs all phases; with {@code load}, stores all keys first. */
     public BenchResult run(boolean load) throws InterruptedException {
+        return run(load, () -> false).orElseThrow();
+    }
+
+    /**
+     * Runs until all phases are over, or until {@code cancelled} is true. Returns the figures so
+     * far, or nothing if the measurement has not begun.
+     */
+    public Optional<BenchResult> run(boolean load, BooleanSupplier cancelled)
+            throws InterruptedException {
         targets.forEach(LoadRun::requireResolvable);
+        BooleanSupplier ends = () -> refusal != null || cancelled.getAsBoolean();
         if (load) {
-            load();
+            load(ends);
         }
+        Optional<BenchResult> result = ends.getAsBoolean() ? Optional.empty() : measure(ends);
+        CommandException refused = refusal;
+        if (refused != null) {
+            throw refused;
+        }
+        return result;
+    }
+
+    private Optional<BenchResult> measure(BooleanSupplier ends) throws InterruptedException {
         long from = begin(options.warmUp.isZero() ? Phase.MEASURE : Phase.WARM_UP);
         List<LoadClient> clients = startClients();
         double seconds;
         double rise;
         try {
             if (phase == Phase.WARM_UP) {
-                double _ = reportProgress("warming up", options.warmUp);
+                double _ = reportProgress("warming up", options.warmUp, ends);
+                if (ends.getAsBoolean()) {
+                    return Optional.empty();
+                }
                 from = begin(Phase.MEASURE);
             }
-            rise = reportProgress("measuring", options.duration);
+            rise = reportProgress("measuring", options.duration, ends);
             seconds = (System.nanoTime() - from) / 1e9;
             long late = clients.stream().filter(LoadClient::isLate).count();
             if (late > 0) {
                 errors.put("no answer by the end of the run", late);
             }
         } finally {
-            phase = Phase.STOP;
+            stop(clients);
         }
+        return Optional.of(BenchResult.of(this, errors, seconds, rise));
+    }
+
+    private void stop(List<LoadClient> clients) throws InterruptedException {
+        phase = Phase.STOP;
         for (LoadClient client : clients) {
             do { // repeated, because a new connection may have opened meanwhile
                 client.abortRequest();
             } while (!client.join(Duration.ofMillis(50)));
         }
-        return BenchResult.of(this, errors, seconds, rise);
     }
 
     /**
@@ -186,10 +210,12 @@ public final class LoadRun {
         }
     }
 
-    private void load() throws InterruptedException {
+    private void load(BooleanSupplier ends) throws InterruptedException {
+        List<LoadClient> clients = startClients();
         try {
-            for (LoadClient client : startClients()) {
-                while (!client.join(Duration.ofMillis(PROGRESS_INTERVAL_MILLIS))) {
+            for (LoadClient client : clients) {
+                while (!ends.getAsBoolean()
+                        && !client.join(Duration.ofMillis(PROGRESS_INTERVAL_MILLIS))) {
                     String text =
                             "loading    %,d of %,d keys, %,d errors"
                                     .formatted(succeeded.sum(), options.keys, failed.sum());
@@ -197,11 +223,7 @@ public final class LoadRun {
                 }
             }
         } finally {
-            phase = Phase.STOP;
-        }
-        if (refusal != null) {
-            throw new CommandException(
-                    CommandException.UNAVAILABLE, "the keys could not be stored: " + refusal + ".");
+            stop(clients);
         }
     }
 
@@ -215,10 +237,11 @@ public final class LoadRun {
     }
 
     /**
-     * Reports progress until {@code time} has passed. Returns the throughput of the second half of
-     * this time, divided by the throughput of the first half.
+     * Reports progress until {@code time} has passed, or the run ends. Returns the throughput of
+     * the second half of this time, divided by the throughput of the first half.
      */
-    private double reportProgress(String label, Duration time) throws InterruptedException {
+    private double reportProgress(String label, Duration time, BooleanSupplier ends)
+            throws InterruptedException {
         long from = System.nanoTime();
         long before = succeeded.sum();
         long beforeFailed = failed.sum();
@@ -226,7 +249,7 @@ public final class LoadRun {
         long passed = 0;
         double firstHalfRate = 0;
         double rate = 0;
-        while (passed < millis) {
+        while (passed < millis && !ends.getAsBoolean()) {
             boolean firstHalf = passed < millis / 2;
             Thread.sleep(
                     Math.min((firstHalf ? millis / 2 : millis) - passed, PROGRESS_INTERVAL_MILLIS));

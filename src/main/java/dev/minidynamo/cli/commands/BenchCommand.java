@@ -9,6 +9,7 @@ import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.bulk.KeyDeletion;
 import dev.minidynamo.config.CommandException;
+import dev.minidynamo.config.DurationParser;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,9 +20,11 @@ import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -42,6 +45,10 @@ public final class BenchCommand extends AbstractClientCommand {
 
     private static final String ROW_FORMAT = "%-8s %10s %9s %9s %9s %9s %9s %9s";
     private static final Set<String> MODES = Set.of("strict", "sloppy");
+    private static final int BAD_REQUEST = 400;
+
+    /** The time for ending the clients and printing the figures after Ctrl+C. */
+    private static final Duration CLEANUP_TIMEOUT = Duration.ofSeconds(10);
 
     @Mixin private final ClientOptions.OfKeys client = new ClientOptions.OfKeys();
 
@@ -90,19 +97,26 @@ public final class BenchCommand extends AbstractClientCommand {
         // The other system must not learn this cluster's credentials.
         Side theirs = side("peer", peer, client.givenToken());
         List<Side> sides = alone ? List.of(ours) : List.of(theirs, ours);
-        for (int run = 1; run <= (alone ? 1 : runs); run++) {
-            for (Side side : sides) {
-                String name = alone ? "" : side.name() + ", run " + run + ": ";
-                options.token = side.token();
-                side.results().add(measure(name, side.targets(), run == 1 && !noLoad));
+        try (DelayedExit exit = new DelayedExit(CLEANUP_TIMEOUT)) {
+            for (int run = 1; run <= (alone ? 1 : runs) && !exit.isRequested(); run++) {
+                for (Side side : sides) {
+                    String name = alone ? "" : side.name() + ", run " + run + ": ";
+                    options.token = side.token();
+                    measure(name, side.targets(), run == 1 && !noLoad, exit)
+                            .ifPresent(side.results()::add);
+                }
             }
-        }
-        sides.forEach(side -> printTable(side.name(), side.results()));
-        warn("the keys stay for runs with --no-load; delete them with bench --remove.");
-        if (alone) {
-            json(report(ours.results().getFirst()));
-        } else {
-            compare(ours.results(), theirs.results());
+            sides.stream()
+                    .filter(side -> !side.results().isEmpty())
+                    .forEach(side -> printTable(side.name(), side.results()));
+            warn("the keys stay for runs with --no-load; delete them with bench --remove.");
+            if (ours.results().isEmpty()) {
+                warn("the command was interrupted before it had measured this cluster.");
+            } else if (alone) {
+                json(report(ours.results().getFirst()));
+            } else {
+                compare(ours.results(), theirs.results());
+            }
         }
         boolean failed =
                 sides.stream()
@@ -155,22 +169,26 @@ public final class BenchCommand extends AbstractClientCommand {
         if (options.mode != null && !MODES.contains(options.mode)) {
             throw CommandException.invalidValue("mode", options.mode, "strict or sloppy");
         }
+        if (client.timeout.isZero()) {
+            throw CommandException.invalidValue("timeout", "0", DurationParser.ACCEPTED);
+        }
         options.timeout = client.timeout;
     }
 
     /**
      * Returns a system to measure, without results yet. Fails if the system does not answer, or
-     * refuses the token.
+     * refuses the token or R. Only the system knows its N, which is the limit for R.
      */
     private Side side(String name, List<String> urls, @Nullable String token) {
         List<URI> targets = urls.stream().map(BenchCommand::target).toList();
         if (!urls.isEmpty()) {
             try {
                 new CommandClient(urls, ClientOptions.TIMEOUT, token)
-                        .askAnyServer(node -> node.read("bench"));
+                        .askAnyServer(node -> node.read("bench", KeyQuery.NONE.r(options.r)));
             } catch (CommandClient.RefusalException refused) {
                 ClientException refusal = refused.answer.refusal();
-                if (refusal.isUnauthorized()) {
+                if (refusal.isUnauthorized()
+                        || (options.r != null && refused.answer.status() == BAD_REQUEST)) {
                     throw refusal;
                 }
             }
@@ -187,16 +205,17 @@ public final class BenchCommand extends AbstractClientCommand {
                         .putPOJO("ratios", ratios));
         printLine(
                 "ours / peer: throughput %.2f   p50 %.2f   p99 %.2f   (medians of %d runs each)"
-                        .formatted(ratios.throughput(), ratios.p50(), ratios.p99(), runs));
+                        .formatted(ratios.throughput(), ratios.p50(), ratios.p99(), ours.size()));
     }
 
-    private BenchResult measure(String name, List<URI> targets, boolean load)
+    private Optional<BenchResult> measure(
+            String name, List<URI> targets, boolean load, DelayedExit exit)
             throws InterruptedException {
         ProgressLine progress = progressLine();
         LoadRun run =
                 new LoadRun(options, targets, (text, done) -> progress.bar(done, name + text));
         try {
-            return run.run(load);
+            return run.run(load, exit::isRequested);
         } finally {
             progress.clear();
             if (run.wasSloppyDespiteStrict()) {

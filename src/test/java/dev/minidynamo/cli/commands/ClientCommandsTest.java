@@ -352,7 +352,54 @@ class ClientCommandsTest extends CommandLineFixture {
             assertOneSentence(
                     "the keys could not be stored: status 413 from "
                             + stub.uri().getAuthority()
-                            + ".");
+                            + ": as the test says.");
+        }
+    }
+
+    @Test
+    void aMeasurementEndsWithTheNodesSentenceIfEveryWriteFails() throws IOException {
+        try (KeyValueStub stub = new KeyValueStub(_ -> 503)) {
+            stub.answerWith("{\"why\":\"The write needs 3 nodes, but n2 is down.\"}");
+            assertThat(
+                            run(
+                                    "bench",
+                                    "--url=" + stub.uri(),
+                                    "--w=3",
+                                    "--connections=1",
+                                    "--timeout=2s"))
+                    .isEqualTo(1);
+            assertOneSentence(
+                    "the keys could not be stored: status 503 from "
+                            + stub.uri().getAuthority()
+                            + ": The write needs 3 nodes, but n2 is down.");
+        }
+    }
+
+    @Test
+    void aMeasurementWithAWrongRStoresNoKey() throws IOException {
+        try (KeyValueStub stub = new KeyValueStub(_ -> 400)) {
+            assertThat(run("bench", "--url=" + stub.uri(), "--r=4")).isEqualTo(2);
+            assertThat(stub.asked()).containsExactly("GET /kv/bench?r=4");
+            assertThat(err.toString()).contains("as the test says");
+        }
+    }
+
+    @Test
+    void aMeasurementWithAWrongWEndsAtItsFirstWrite() throws IOException {
+        try (KeyValueStub stub = new KeyValueStub(n -> n == 1 ? 0 : 400)) {
+            assertThat(
+                            run(
+                                    "bench",
+                                    "--url=" + stub.uri(),
+                                    "--w=4",
+                                    "--no-load",
+                                    "--workload=W",
+                                    "--connections=1"))
+                    .isEqualTo(2);
+            assertOneSentence(
+                    "the requests are invalid: status 400 from "
+                            + stub.uri().getAuthority()
+                            + ": as the test says.");
         }
     }
 

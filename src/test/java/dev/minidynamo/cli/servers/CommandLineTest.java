@@ -133,6 +133,8 @@ class CommandLineTest extends CommandLineFixture {
                         + " encryption.",
                 "bench --mode=strong|mode is \"strong\"; it must be strict or sloppy.",
                 "bench --connections=0|connections is \"0\"; it must be a whole number from 1.",
+                "bench --timeout=0|timeout is \"0\"; it must be a duration such as 1500ms, 1m30s or"
+                        + " PT1M30S.",
             })
     void aMistakeIsOneSentenceWithExitStatusTwo(String arguments, String sentence) {
         assertThat(run(arguments.split(" "))).isEqualTo(2);
