@@ -89,7 +89,7 @@ class ListOperationTest {
             fixture.ownCopies.put(key, own);
             entries.add(
                     new Reply.PageEntry(
-                            key, agreed.version(), agreed.valueBytes(), Long.MAX_VALUE));
+                            key, agreed.version(), agreed.valueBytes(), agreed.deadSinceMillis()));
         }
         fixture.listWithValues();
         fixture.lists(0, new Reply.Page(entries, false));
@@ -122,6 +122,22 @@ class ListOperationTest {
         assertThat(fixture.listed).isNull();
         fixture.reads(2, "a", new Reply.Found(agreed));
         assertThat(listedValues()).containsExactly(agreed);
+    }
+
+    @Test
+    void anOwnCopyThatHasExpiredByTheCoordinatorsClockIsNotListed() {
+        Cell.Live expired =
+                new Cell.Live(
+                        CoordinatorFixture.version(WRITTEN),
+                        new byte[1],
+                        Cell.DEFAULT_CONTENT_TYPE,
+                        WRITTEN + 1);
+
+        agreeOn(expired, expired, "a");
+
+        assertThat(fixture.listed).isNull();
+        read("a", new Reply.Found(expired), new Reply.Found(expired));
+        assertThat(listedValues()).isEmpty();
     }
 
     @Test
