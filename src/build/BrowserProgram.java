@@ -116,7 +116,7 @@ class BrowserProgram {
         build.setTargetFileName("program.wasm");
         build.setOptimizationLevel(TeaVMOptimizationLevel.ADVANCED);
         build.setObfuscated(true);
-        build.setTransformers(new String[] {"dev.minidynamo.browser.RecordToStringRemover"});
+        build.setTransformers(new String[] {"dev.minidynamo.browser.ToStringRemover"});
         BuildResult result = build.build();
         TeaVMProblemRenderer.describeProblems(
                 result.getCallGraph(), result.getProblems(), new ConsoleTeaVMToolLog(false));

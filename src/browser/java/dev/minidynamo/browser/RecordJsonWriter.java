@@ -1,5 +1,7 @@
 package dev.minidynamo.browser;
 
+import dev.minidynamo.teaching.recording.DecimalText;
+
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.List;
@@ -19,6 +21,7 @@ public final class RecordJsonWriter {
         switch (value) {
             case String text -> text(text);
             case Enum<?> constant -> text(constant.toString());
+            case Double number -> out.append(DecimalText.of(number));
             case List<?> list -> list(list);
             case Record fields -> record(fields);
             case null -> out.append("null");

@@ -43,7 +43,7 @@ public sealed interface Fact {
                             ? Math.round(size / 3_600_000.0) + " h"
                             : size >= 60_000
                                     ? Math.round(size / 60_000.0) + " min"
-                                    : size / 1_000.0 + " s";
+                                    : DecimalText.of(size / 1_000.0) + " s";
             return size == 0 ? "right" : much + (aheadMillis > 0 ? " ahead" : " behind");
         }
     }

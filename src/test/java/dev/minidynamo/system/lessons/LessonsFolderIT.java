@@ -317,7 +317,7 @@ class LessonsFolderIT {
     }
 
     @Test
-    void aVisitorFetchesLessThan720Kilobytes() throws IOException {
+    void aVisitorFetchesLessThan700Kilobytes() throws IOException {
         int largestRecording = 0;
         int others = 0;
         try (var files = Files.walk(FOLDER)) {
@@ -329,7 +329,7 @@ class LessonsFolderIT {
                 }
             }
         }
-        assertThat(others + largestRecording).isLessThan(720_000);
+        assertThat(others + largestRecording).isLessThan(700_000);
     }
 
     private static int packedBytes(Path file) throws IOException {

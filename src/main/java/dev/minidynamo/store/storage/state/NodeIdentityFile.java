@@ -77,10 +77,19 @@ public record NodeIdentityFile(String cluster, String id, int incarnation) {
             int incarnation = (int) Long.parseLong(value("incarnation", text), 16);
             NodeIdentityFile found =
                     new NodeIdentityFile(value("cluster", text), value("id", text), incarnation);
-            return found.encode().equals(text.stripTrailing() + "\n") ? found : null;
+            return found.encode().equals(withoutTrailingSpace(text) + "\n") ? found : null;
         } catch (NumberFormatException damaged) {
             return null;
         }
+    }
+
+    /** {@link String#stripTrailing} would add a table of Unicode to the program for browsers. */
+    private static String withoutTrailingSpace(String text) {
+        int end = text.length();
+        while (end > 0 && " \t\r\n".indexOf(text.charAt(end - 1)) >= 0) {
+            end--;
+        }
+        return text.substring(0, end);
     }
 
     private static String value(String name, String text) {
