@@ -212,3 +212,10 @@ function check(state, film, where) {
   if (state.activity.is === "asking") assert.equal(place(reloaded), place(state), where);
   if (state.activity.is === "still" && state.moment >= step.from + 1) assert.equal(reloaded.moment, Math.floor(state.moment), where);
 }
+
+test("a message that is lost late in its flight is still drawn at that moment", () => {
+  const early = { sent: 0, arrived: -1 };
+  const late = { sent: 0, arrived: -1, dropped: 10 };
+  const film = filmOf([20], {}, { messages: [early, late] });
+  assert.deepEqual([0, 10, 20].map(film.underWay), [[early, late], [late], []]);
+});

@@ -31,7 +31,8 @@ export function openMenu(target, film, event, address, keyName) {
   put.value = DISHES.find((dish) => !list(address, "do").join().includes(dish)) ?? put.value; // so that one value can be told from another
   if (!menu.matches(":popover-open")) menu.showPopover();
   place();
-  menu.querySelector("button:not([hidden], [hidden] *), input:not([hidden] *)").focus();
+  const { top, bottom } = menu.getBoundingClientRect();
+  menu.querySelector("button:not([hidden], [hidden] *), input:not([hidden] *)").focus({ preventScroll: top >= 0 && bottom <= innerHeight });
 }
 
 // In the column of the words, so that the picture stays visible, and below them. Only a lesson's sentence may be covered.
@@ -39,7 +40,7 @@ function place() {
   const { left, width, top } = document.querySelector(".words").getBoundingClientRect();
   const below = document.getElementById("sentence").getBoundingClientRect().bottom + 8;
   menu.style.setProperty("--width", `${width}px`);
-  const mayCover = !menu.closest("[data-puzzle]") && left > innerWidth / 4;
+  const mayCover = !menu.closest("[data-puzzle]") && (left > innerWidth / 4 || whom.length === 3); // the small menu of a message also fits on a phone
   menu.style.setProperty("--x", `${left + scrollX}px`);
   menu.style.setProperty("--y", `${(mayCover ? Math.max(top, Math.min(below, innerHeight - menu.offsetHeight - 8)) : below) + scrollY}px`);
 }

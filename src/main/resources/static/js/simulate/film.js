@@ -33,8 +33,10 @@ export function film(recording) {
     if (message.arrived < 0) return Math.min(0.5, since / LOST_FOR);
     return since / (times[message.arrived] - times[message.sent]);
   };
+  // A visitor can lose a message long after it was sent. Replays of older releases lack the field.
+  const lostAt = ({ sent, dropped = -1 }) => Math.max(sent, dropped);
   const underWay = (event) =>
-    messages.filter((message) => message.sent <= event && (message.arrived < 0 ? times[event] - times[message.sent] < LOST_FOR : message.arrived > event));
+    messages.filter((message) => message.sent <= event && (message.arrived < 0 ? times[event] - times[lostAt(message)] < LOST_FOR : message.arrived > event));
 
   const senders = new Map(recording.told.requests.flatMap(({ question, answer, client }) => [[messages[question], client], [messages[answer], client]]));
   const clients = [...new Set(senders.values())].filter(Boolean);

@@ -129,6 +129,7 @@ public record Recording(
      * A message between two nodes, or between a client and a node.
      *
      * @param arrived the event at which it arrived, or {@link #NEVER}
+     * @param dropped the event at which a visitor has lost it, or {@link #NEVER}
      * @param kind ask, write, yes or no
      */
     public record Message(
@@ -136,17 +137,23 @@ public record Recording(
             int to,
             int sent,
             int arrived,
+            int dropped,
             String kind,
             String label,
             String text,
             MessagePurpose purpose) {
 
         Message arrivedAt(int event) {
-            return new Message(from, to, sent, event, kind, label, text, purpose);
+            return new Message(from, to, sent, event, dropped, kind, label, text, purpose);
+        }
+
+        Message droppedAt(int event) {
+            return new Message(from, to, sent, arrived, event, kind, label, text, purpose);
         }
 
         Message saying(UnaryOperator<String> edit) {
-            return new Message(from, to, sent, arrived, kind, label, edit.apply(text), purpose);
+            return new Message(
+                    from, to, sent, arrived, dropped, kind, label, edit.apply(text), purpose);
         }
     }
 

@@ -108,6 +108,7 @@ public final class RecordingBuilder {
                         to,
                         asks ? Math.max(0, event - 1) : event,
                         asks ? event : Recording.NEVER,
+                        Recording.NEVER,
                         label.kind(),
                         label.label(),
                         label.text(),
@@ -119,6 +120,11 @@ public final class RecordingBuilder {
     public void arrive(int message) {
         messages.set(message, messages.get(message).arrivedAt(currentEvent()));
         add(new Fact.Transfer(message, true));
+    }
+
+    /** Records that a visitor has lost a message which was in flight. */
+    void drop(int message) {
+        messages.set(message, messages.get(message).droppedAt(currentEvent()));
     }
 
     public void useRing(Ring newRing) {

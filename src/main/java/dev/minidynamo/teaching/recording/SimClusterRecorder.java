@@ -181,6 +181,7 @@ public class SimClusterRecorder implements SimClusterListener {
         if (place <= messages.size()) {
             Integer message = messages.get(place - 1);
             underWay.remove(message);
+            builder.drop(message);
             cluster.network.lose(Objects.requireNonNull(flights.remove(message)));
             add(new Fact.Action(Fact.Verb.LOSE, from, to));
         }
