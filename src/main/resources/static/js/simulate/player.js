@@ -88,7 +88,9 @@ export class Player {
       this.writeAddress();
       history.pushState(null, "", this.#address());
     }
-    this.scheduleAddress();
+    // The address of another run cannot wait, or a reload would undo the change that the page already shows.
+    if (this.state.shownRun === before.shownRun) this.scheduleAddress();
+    else this.writeAddress();
     if (this.state.guesses !== before.guesses) keepGuesses(this.state.guesses);
     if (this.state.loading && this.state.loading !== before.loading) this.load();
     if (this.state.activity.is === "playing") this.#requestTick();

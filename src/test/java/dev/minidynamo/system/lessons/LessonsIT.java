@@ -99,11 +99,18 @@ class LessonsIT {
     }
 
     private static Page open(String query) {
-        Browser.NewContextOptions projector =
+        return open(query, 1024, 768);
+    }
+
+    /** Opens the page, and waits for its font, which changes the size of every text. */
+    private static Page open(String query, int width, int height) {
+        Browser.NewContextOptions screen =
                 new Browser.NewContextOptions()
-                        .setViewportSize(1024, 768)
+                        .setViewportSize(width, height)
                         .setReducedMotion(ReducedMotion.REDUCE);
-        return chromium.open(URL + query, projector);
+        Page page = chromium.open(URL + query, screen);
+        page.evaluate("async () => { await document.fonts.ready }");
+        return page;
     }
 
     static List<String> lessons() {
@@ -164,7 +171,22 @@ class LessonsIT {
 
         page.locator("#pins button").click();
         seen(page.locator("#count")).hasText("1 of 10");
-        assertThat(page.url()).doesNotContain("trial");
+        page.waitForURL(address -> !address.contains("trial"));
+    }
+
+    @Test
+    void theAddressHasAChangeAsSoonAsThePageShowsIt() {
+        Page page = open("?lesson=quorums&step=1");
+        seen(page.locator("#count")).containsText("2 of ");
+        // With a clock that stands still, the pause between two changes of the address never ends.
+        page.clock().install();
+        page.clock().pauseAt(System.currentTimeMillis() + Duration.ofHours(1).toMillis());
+        page.locator("#back").click();
+
+        page.locator("#knob-w").fill("3");
+
+        seen(page.locator("#differences")).isVisible();
+        assertThat((String) page.evaluate("location.search")).contains("w=3");
     }
 
     @Test
@@ -186,15 +208,15 @@ class LessonsIT {
     @Test
     void aReloadDuringAnAnimationPlaysTheSameStepAndAPauseSaysThatItIsNotOver() {
         Page page = chromium.open(URL + "?lesson=last-seat&step=6&event=9999");
+        seen(page.locator("#count")).hasText("7 of 10");
+        int endOfStep = Integer.parseInt(page.locator("#moment").inputValue());
         page.locator("#speed").selectOption("0.25");
         page.locator("#next").click();
         page.waitForURL("**step=7");
         page.reload();
         seen(page.locator("#count")).hasText("8 of 10");
 
-        page.locator("#moment")
-                .evaluate(
-                        "e => { e.stepDown(); e.stepUp(2); e.dispatchEvent(new Event('input')) }");
+        page.locator("#moment").fill(Integer.toString(endOfStep + 1));
         seen(page.locator("#midway")).isVisible();
     }
 
@@ -246,8 +268,7 @@ class LessonsIT {
     @ParameterizedTest
     @MethodSource("lessons")
     void onAPhoneNextStaysInItsPlaceAndHidesNoChoice(String lesson) {
-        Page page = open("?lesson=" + lesson);
-        page.setViewportSize(360, 740);
+        Page page = open("?lesson=" + lesson, 360, 740);
         seen(page.locator("#count")).containsText("1 of ");
         Object problems =
                 page.evaluate(
@@ -376,13 +397,13 @@ class LessonsIT {
 
         seen(page.locator("#event")).not().hasText("Recomputing…");
         seen(page.locator("#count")).hasText("10 of 10");
-        assertThat(page.url()).contains("lesson=keys&step=9").doesNotContain("trial");
+        page.waitForURL(
+                address -> address.contains("lesson=keys&step=9") && !address.contains("trial"));
     }
 
     @Test
     void onASmallPhoneTheVerdictAndTheStartOfATrialAreInView() {
-        Page page = open("?lesson=log&step=9");
-        page.setViewportSize(360, 640);
+        Page page = open("?lesson=log&step=9", 360, 640);
         page.locator("#guess button").first().click();
         BoundingBox verdict = page.locator("#guess").boundingBox();
         assertThat(verdict.y + verdict.height)
@@ -415,8 +436,7 @@ class LessonsIT {
     @ParameterizedTest
     @ValueSource(ints = {1400, 1024, 360})
     void noSliderMovesWhileTheLessonChanges(int width) {
-        Page page = open("?lesson=quorums&step=3");
-        page.setViewportSize(width, 768);
+        Page page = open("?lesson=quorums&step=3", width, 768);
         seen(page.locator("#sentence")).containsText("The read returns fish");
         String place =
                 "e => { const b = e.getBoundingClientRect(); return [b.x, b.y + scrollY,"
@@ -472,8 +492,7 @@ class LessonsIT {
 
     @Test
     void theLegendCoversNeitherTheSentenceNorThePicture() {
-        Page page = open("?lesson=last-seat&step=5");
-        page.setViewportSize(1366, 680);
+        Page page = open("?lesson=last-seat&step=5", 1366, 680);
         page.locator("#log[open] summary").click();
         page.getByText("Legend").click();
         for (String part : List.of("#sentence", "#stage")) {
@@ -511,7 +530,7 @@ class LessonsIT {
         seen(page.locator("#next")).isDisabled();
         page.keyboard().press("ArrowRight");
         seen(page.locator("#count")).hasText("1 of 10");
-        assertThat(page.url()).contains("lesson=sloppy-quorum");
+        page.waitForURL("**lesson=sloppy-quorum*");
     }
 
     @Test
@@ -648,8 +667,7 @@ class LessonsIT {
     @ParameterizedTest
     @ValueSource(ints = {1400, 1024, 360})
     void theMenuOfAPuzzleCoversNeitherTheRingNorTheGoal(int width) {
-        Page page = open("");
-        page.setViewportSize(width, 768);
+        Page page = open("", width, 768);
         page.locator(".puzzles a").first().click();
         seen(page.locator("nav [aria-current=page]")).hasText("Lessons");
         page.locator(".node[data-node=n1]").click();
@@ -713,8 +731,7 @@ class LessonsIT {
 
     @Test
     void theOpenListOfEventsLeavesTheLastLinkInViewOnALaptop() {
-        Page page = open("?lesson=last-seat&step=9");
-        page.setViewportSize(1366, 680);
+        Page page = open("?lesson=last-seat&step=9", 1366, 680);
         seen(page.locator("#log[open]")).isVisible();
         seen(page.locator("#log")).not().containsText("Ann gets no answer"); // the step before
 
@@ -725,6 +742,7 @@ class LessonsIT {
     @Test
     void aSliderShowsWhatItChangesAndTheTimeOfEachAnswer() {
         Page page = open("?lesson=quorums&step=1");
+        seen(page.locator("#count")).containsText("2 of ");
         seen(page.locator("#differences")).isHidden();
 
         page.locator("#knob-w").fill("3");
@@ -747,10 +765,21 @@ class LessonsIT {
         page.locator("#menu button[value=lose]").click();
 
         seen(page.locator("#pins")).containsText("a message n3→n1 is lost");
-        // A lost message is drawn only for a short time after it was sent.
-        page.waitForURL("**do=*lose**");
-        page.navigate(page.url().replaceFirst("event=\\d+", "event=12"));
         seen(page.locator(".chip-message[data-kind=lost] title")).hasText(text + " (lost)");
+    }
+
+    @Test
+    void onAPhoneTheMenuOfAMessageLeavesThePictureInView() {
+        Page page = open("?lesson=quorums&step=1", 360, 640);
+
+        page.locator(".chip-message[aria-label*='n3 to n1']").first().press("Enter");
+
+        seen(page.locator("#menu button[value=lose]")).isFocused();
+        BoundingBox picture = page.locator("#stage").boundingBox();
+        BoundingBox menu = page.locator("#menu").boundingBox();
+        assertThat(picture.y).isGreaterThan(-1);
+        assertThat(menu.y).isGreaterThanOrEqualTo(picture.y + picture.height);
+        assertThat(menu.y + menu.height).isLessThanOrEqualTo(640);
     }
 
     @Test
@@ -786,6 +815,7 @@ class LessonsIT {
         Page page = open("?lesson=quorums&step=2");
         page.locator("#guess button").first().click();
         seen(page.locator("#guess")).containsText("Your guess: soup");
+        page.waitForURL("**step=2&event=*");
 
         page.reload();
 
@@ -797,8 +827,7 @@ class LessonsIT {
 
     @Test
     void theRequestsCanBeReadAndPressedOnAPhone() {
-        Page page = open("?lesson=quorums&step=6");
-        page.setViewportSize(360, 740);
+        Page page = open("?lesson=quorums&step=6", 360, 740);
         Locator bar = page.locator("#told button:visible").last();
         seen(bar).containsText("cake");
 
