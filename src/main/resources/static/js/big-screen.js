@@ -5,6 +5,7 @@ import { startConsole } from "./console.js";
 import { startForms } from "./forms.js";
 import { keyName } from "./key-names.js";
 import { pressForNode, showHelp } from "./keyboard.js";
+import { startQuorum } from "./quorum.js";
 import { startRequests } from "./requests.js";
 import { follow, followInstead } from "./stream.js";
 import { startTheme } from "./theme.js";
@@ -24,6 +25,7 @@ const showsRing = document.body.dataset.show === "ring";
 startTheme();
 startForms();
 startConsole();
+startQuorum();
 startClicker();
 if (showsRing) {
   startRequests();
@@ -48,7 +50,7 @@ function screenQuery() {
 
 /** @param {{ fragments?: object }} message */
 function adjust({ fragments }) {
-  if (!["headline", "nodes", "answers", "scenario-step", "scenario-answers"].some((id) => id in (fragments ?? {}))) return;
+  if (!["headline", "nodes", "answers", "scenario-step", "scenario-answers", "traffic-results"].some((id) => id in (fragments ?? {}))) return;
   stayWithScenario();
   fitAll();
   announce();

@@ -2,6 +2,7 @@
 import { follow } from "./stream.js";
 import { startForms } from "./forms.js";
 import { startConsole } from "./console.js";
+import { startQuorum } from "./quorum.js";
 import { startKeyboard } from "./keyboard.js";
 import { startFirstSteps } from "./first-steps.js";
 import { startTheme } from "./theme.js";
@@ -19,6 +20,7 @@ startTheme();
 startFirstSteps();
 startForms();
 startConsole();
+startQuorum();
 startKeyboard();
 startRing();
 startTable();

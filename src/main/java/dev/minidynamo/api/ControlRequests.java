@@ -51,10 +51,15 @@ public final class ControlRequests {
      * Switches the dashboard's traffic on or off, and chooses the R, W and mode of its requests.
      */
     public record Traffic(
-            @Nullable Boolean on,
-            @Nullable Integer r,
-            @Nullable Integer w,
-            @Nullable String mode) {}
+            @Nullable Boolean on, @Nullable Integer r, @Nullable Integer w, @Nullable String mode) {
+
+        public Quorum quorum() {
+            return new Quorum(r, w, mode);
+        }
+    }
+
+    /** The R, W and mode of the traffic's requests. */
+    public record Quorum(@Nullable Integer r, @Nullable Integer w, @Nullable String mode) {}
 
     /**
      * With {@code wait}, a scenario waits for the user before each step. With {@code pause}, it

@@ -25,7 +25,7 @@ class BigScreenControllerTest extends AbstractDashboardTest {
     @Test
     void theScreenFollowsTheLastRequestOfEitherConsoleUnlessItsAddressNamesAKey() throws Exception {
         mvc.perform(request("/big-screen", "put", "screen-a").param("value", "<b>rice</b>"))
-                .andExpect(redirectedUrl("big-screen?node=n1&mode=sloppy"));
+                .andExpect(redirectedUrl("big-screen?node=n1&r=2&w=2&mode=sloppy"));
         assertThat(body(get("/big-screen"))).contains(">screen-a<", "&lt;b&gt;rice");
 
         mvc.perform(request("/console", "put", "screen-b").param("value", "cake"));
@@ -57,7 +57,7 @@ class BigScreenControllerTest extends AbstractDashboardTest {
         mvc.perform(request("/big-screen", "get", "screen-c").param("show", "ring"))
                 .andExpect(
                         redirectedUrl(
-                                "big-screen?node=n1&mode=sloppy&seenOf=screen-c&seen=&ifUnchanged=false&show=ring"));
+                                "big-screen?node=n1&r=2&w=2&mode=sloppy&seenOf=screen-c&seen=&ifUnchanged=false&show=ring"));
     }
 
     @Test

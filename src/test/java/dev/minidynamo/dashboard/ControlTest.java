@@ -300,6 +300,7 @@ class ControlTest extends AbstractDashboardTest {
                         "/control/nodes/n1/kill",
                         "/control/heal",
                         "/control/traffic",
+                        "/control/traffic/quorum",
                         "/console",
                         "/control/scenarios/handoff")) {
             mvc.perform(post(path).header("Host", "localhost").header("Origin", origin))
@@ -453,9 +454,11 @@ class ControlTest extends AbstractDashboardTest {
     })
     void theTrafficRefusesAQuorumThatTheClusterCannotHave(String name, String value, String why)
             throws Exception {
-        mvc.perform(post("/control/traffic").param(name, value).with(OWN))
-                .andExpect(status().isBadRequest())
-                .andExpect(jsonPath("$.detail").value(why));
+        for (String path : List.of("/control/traffic", "/control/traffic/quorum")) {
+            mvc.perform(post(path).param(name, value).with(OWN))
+                    .andExpect(status().isBadRequest())
+                    .andExpect(jsonPath("$.detail").value(why));
+        }
     }
 
     @Test

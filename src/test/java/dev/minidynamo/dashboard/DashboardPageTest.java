@@ -51,9 +51,13 @@ class DashboardPageTest extends AbstractDashboardTest {
         assertThat(page).containsPattern("data-figure=\"n1.keys\"[^>]*>\\d");
         assertThat(body(get("/?scenario=")))
                 .contains("id=\"scenario-handoff\"", "id=\"scenario-gray-failure\"");
-        assertThat(Jsoup.parse(page).select("#console option[value=2][selected]")).hasSize(2);
-        assertThat(Jsoup.parse(page).select("#traffic-card [selected]").eachText())
-                .containsExactly("R=2", "W=2");
+        assertThat(Jsoup.parse(page).select("#quorum [form=console-form] [selected]").eachText())
+                .containsExactly("R=2", "W=2", "sloppy");
+        assertThat(
+                        Jsoup.parse(page)
+                                .select("noscript [form=traffic-setting] [selected]")
+                                .eachText())
+                .containsExactly("R=2", "W=2", "sloppy");
     }
 
     @Test

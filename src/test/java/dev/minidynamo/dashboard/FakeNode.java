@@ -325,6 +325,10 @@ public final class FakeNode implements AutoCloseable {
         if (read && value != null) {
             response.put("valueBase64", Base64.getEncoder().encodeToString(value));
         }
+        if (key.startsWith("traffic/") && value != null) {
+            response.put("contentType", contentTypes.getOrDefault(key, "text/plain"));
+            response.put("writtenAtMillis", started);
+        }
         response.put("required", 2);
         response.put("consistency", "sloppy");
         response.put("latencyMicros", 2310);

@@ -11,7 +11,6 @@ import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeStart;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison.Holding;
-import dev.minidynamo.dashboard.live.ClusterHeadline;
 import dev.minidynamo.dashboard.live.KeyCopiesTable;
 import dev.minidynamo.dashboard.live.KeyCopiesTable.CopyCell;
 import dev.minidynamo.dashboard.live.KeyCopiesTable.KeyRow;
@@ -37,7 +36,6 @@ import java.util.stream.Stream;
  * @param sides the cards, in one list for each side of a network split, or else in a single list
  */
 public record BigScreen(
-        String clusterHeadline,
         String keyHeadline,
         @Nullable KeyRow row,
         boolean chosen,
@@ -119,7 +117,6 @@ public record BigScreen(
         KeyCopyComparison copies = cluster.copies().compare(key, cluster.ring());
         KeyRow row = KeyCopiesTable.row(cluster, copies, List.of());
         return new BigScreen(
-                new ClusterHeadline(cluster).brief(),
                 new KeyHeadline(row.label(), copies, split).text(),
                 row,
                 chosen,
@@ -146,13 +143,7 @@ public record BigScreen(
             ClusterSnapshot cluster, String advice, Function<NodeSnapshot, NodeCard> card) {
         NetworkSplit split = NetworkSplit.of(cluster).orElse(null);
         return new BigScreen(
-                new ClusterHeadline(cluster).brief(),
-                advice,
-                null,
-                false,
-                split != null,
-                sides(cluster, split, card),
-                List.of());
+                advice, null, false, split != null, sides(cluster, split, card), List.of());
     }
 
     private static List<List<NodeCard>> sides(

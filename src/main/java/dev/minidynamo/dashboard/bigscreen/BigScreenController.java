@@ -19,9 +19,10 @@ import dev.minidynamo.dashboard.live.FragmentRenderer;
 import dev.minidynamo.dashboard.live.HealthView;
 import dev.minidynamo.dashboard.live.KeyCopiesTable;
 import dev.minidynamo.dashboard.live.Moment;
+import dev.minidynamo.dashboard.live.QuorumFragment;
 import dev.minidynamo.dashboard.live.QuorumTableFragment;
 import dev.minidynamo.dashboard.live.RingFragments;
-import dev.minidynamo.dashboard.live.TrafficChoice;
+import dev.minidynamo.dashboard.live.TrafficFragment;
 import dev.minidynamo.dashboard.live.TrafficView;
 import dev.minidynamo.dashboard.question.QuestionDialog;
 import dev.minidynamo.dashboard.scenario.ScenarioExchange;
@@ -121,16 +122,11 @@ public class BigScreenController {
         }
     }
 
-    record Answers(BigScreen screen, DisplayFormat words, long now) {}
+    record Answers(BigScreen screen, QuorumFragment.Boxes quorum, DisplayFormat words, long now) {}
 
     record Choices(ConsoleChoices choices) {}
 
-    record Actions(
-            HealthView health,
-            TrafficView traffic,
-            TrafficChoice trafficChoice,
-            String from,
-            boolean readOnly) {}
+    record Actions(HealthView health, TrafficView traffic, String from, boolean readOnly) {}
 
     private final ClusterPoller poller;
     private final EventStreamHub hub;
@@ -179,8 +175,7 @@ public class BigScreenController {
                 .addAttribute("otherLayout", layout.addressOfOther(fields.target().encodedKey()))
                 .addAttribute("moment", moment)
                 .addAttribute("form", form)
-                .addAttribute(
-                        "choices", ConsoleChoices.of(moment.snapshot(), form.node(), form.mode()))
+                .addAttribute("choices", ConsoleChoices.of(moment.snapshot(), form.node()))
                 .addAttribute("config", moment.snapshot().config());
         return PAGE;
     }
@@ -222,7 +217,8 @@ public class BigScreenController {
                         "scenario-answers",
                         new Exchanges(story == null ? List.of() : story.exchanges())));
         all.add(QuorumTableFragment.of(story == null ? null : story.table()));
-        all.add(RingFragments.quorum(moment.snapshot().config()));
+        all.add(QuorumFragment.of(moment.snapshot(), target));
+        all.add(TrafficFragment.of(moment.traffic()));
         if (layout.showsRing()) {
             KeyCopiesTable table =
                     story != null
@@ -237,7 +233,7 @@ public class BigScreenController {
     private List<Fragment> cardsAndControls(
             Moment moment, ConsoleTarget target, BigScreen screen, String from) {
         HealthView health = moment.cluster().health();
-        ConsoleChoices choices = ConsoleChoices.of(moment.snapshot(), target.node(), target.mode());
+        ConsoleChoices choices = ConsoleChoices.of(moment.snapshot(), target.node());
         boolean readOnly = settings.readOnly();
         boolean countsDown =
                 screen.answers().stream().anyMatch(answer -> answer.kept().expiresAtMillis() > 0);
@@ -254,18 +250,17 @@ public class BigScreenController {
                                 scenarios.leftoverNode(),
                                 from,
                                 readOnly)),
-                new Fragment(PAGE, "answers", new Answers(screen, WORDS, now)),
-                new Fragment(PAGE, "console-node", new Choices(choices)),
-                new Fragment(PAGE, "console-mode", new Choices(choices)),
                 new Fragment(
                         PAGE,
-                        "actions",
-                        new Actions(
-                                health,
-                                moment.traffic(),
-                                TrafficChoice.of(moment),
-                                from,
-                                readOnly)));
+                        "answers",
+                        new Answers(
+                                screen,
+                                QuorumFragment.Boxes.of(moment.snapshot(), target),
+                                WORDS,
+                                now)),
+                new Fragment(PAGE, "console-node", new Choices(choices)),
+                new Fragment(
+                        PAGE, "actions", new Actions(health, moment.traffic(), from, readOnly)));
     }
 
     /**
@@ -334,10 +329,12 @@ public class BigScreenController {
         poller.pollSoon();
         // The address is relative, because a proxy may serve the dashboard below another path.
         String page =
-                "%s?node=%s&mode=%s%s"
+                "%s?node=%s&r=%s&w=%s&mode=%s%s"
                         .formatted(
                                 PAGE,
                                 EncodedKey.encode(request.node()),
+                                EncodedKey.encode(request.r()),
+                                EncodedKey.encode(request.w()),
                                 EncodedKey.encode(request.mode()),
                                 LastGet.after(request, result, poller.snapshot()).asParameters());
         RedirectView redirect = new RedirectView(layout.showsRing() ? page + "&show=ring" : page);

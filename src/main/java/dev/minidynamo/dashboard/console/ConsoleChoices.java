@@ -9,19 +9,15 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The nodes and modes that a console offers.
+ * The nodes that a console offers.
  *
  * @param node the selected node; empty if the page's script keeps the choice
- * @param usualMode the cluster's default mode
  */
-public record ConsoleChoices(List<String> nodes, String node, String mode, String usualMode) {
+public record ConsoleChoices(List<String> nodes, String node) {
 
-    public static ConsoleChoices of(
-            ClusterSnapshot cluster, @Nullable String node, @Nullable String mode) {
+    public static ConsoleChoices of(ClusterSnapshot cluster, @Nullable String node) {
         return new ConsoleChoices(
                 cluster.config().ids().stream().map(NodeId::value).toList(),
-                Objects.requireNonNullElse(node, ""),
-                Objects.requireNonNullElse(mode, cluster.mode()),
-                cluster.mode());
+                Objects.requireNonNullElse(node, ""));
     }
 }

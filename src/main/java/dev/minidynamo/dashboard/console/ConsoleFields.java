@@ -23,7 +23,7 @@ public record ConsoleFields(
         Confirmation confirmation) {
 
     /**
-     * What the user has entered besides the key, the node and the mode.
+     * What the user has entered besides the {@link ConsoleTarget}.
      *
      * @param valueRequired whether a put of an empty value is refused. The pages set this flag,
      *     because an empty field Value need not be intended: the field is also empty after a Get
@@ -32,12 +32,10 @@ public record ConsoleFields(
             @Nullable String operation,
             @Nullable String value,
             @Nullable String format,
-            @Nullable String r,
-            @Nullable String w,
             @Nullable Boolean valueRequired) {
 
         static Entry ofValue(@Nullable String value) {
-            return new Entry(null, value, null, null, null, null);
+            return new Entry(null, value, null, null);
         }
     }
 
@@ -128,8 +126,8 @@ public record ConsoleFields(
                 // HTML forms end each line with \r\n, the console's script with \n.
                 requireNonNullElse(entry.value, "").replace("\r\n", "\n"),
                 ConsoleValueFormat.of(requireNonNullElse(entry.format, "text")),
-                requireNonNullElse(entry.r, String.valueOf(config.r())),
-                requireNonNullElse(entry.w, String.valueOf(config.w())),
+                requireNonNullElse(target.r(), String.valueOf(config.r())),
+                requireNonNullElse(target.w(), String.valueOf(config.w())),
                 requireNonNullElse(target.mode(), cluster.mode()),
                 requireNonNullElse(ofKey.context, "").strip(),
                 ofKey.metadata(),

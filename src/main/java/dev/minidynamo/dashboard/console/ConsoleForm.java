@@ -95,7 +95,7 @@ public record ConsoleForm(
         if (reads()) {
             return r.equals(String.valueOf(config.r())) ? "" : "R=" + r;
         }
-        return w.equals(String.valueOf(config.w())) ? "" : "W=" + w;
+        return isConditional() || w.equals(String.valueOf(config.w())) ? "" : "W=" + w;
     }
 
     /** Returns the same request with the context of a read. */
@@ -132,8 +132,10 @@ public record ConsoleForm(
     }
 
     KeyQuery query() {
-        return (reads() ? KeyQuery.NONE.r(r) : KeyQuery.NONE.w(w))
-                .mode(isConditional() ? "strict" : mode);
+        if (isConditional()) {
+            return KeyQuery.NONE.mode("strict");
+        }
+        return (reads() ? KeyQuery.NONE.r(r) : KeyQuery.NONE.w(w)).mode(mode);
     }
 
     private String contentType() {

@@ -30,7 +30,7 @@ public final class ControlForms {
     }
 
     /** Returns the choice for a cluster with this N. An empty field chooses the nodes' default. */
-    public static QuorumChoice quorum(ControlRequests.Traffic request, int n) {
+    public static QuorumChoice quorum(ControlRequests.Quorum request, int n) {
         String mode = "".equals(request.mode()) ? null : request.mode();
         if (mode != null && !mode.matches("sloppy|strict")) {
             throw ControlException.badRequest(

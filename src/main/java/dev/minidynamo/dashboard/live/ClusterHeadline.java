@@ -15,8 +15,17 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The headline of the page: what is wrong, whether writes go on, and who keeps hints. */
-public record ClusterHeadline(ClusterSnapshot snapshot) {
+/**
+ * The headline of the page: what is wrong, whether writes go on, and who keeps hints. It is about
+ * requests with the cluster's default R, W and mode.
+ *
+ * @param namesDefault whether it says so, because the traffic has another setting
+ */
+public record ClusterHeadline(ClusterSnapshot snapshot, boolean namesDefault) {
+
+    public ClusterHeadline(ClusterSnapshot snapshot) {
+        this(snapshot, false);
+    }
 
     String text() {
         return text(hints(DisplayFormat.count(snapshot.hints(), "hint")) + contentOfHints());
@@ -52,7 +61,12 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
                             .orElseGet(() ->
                                     allUp()
                                             + ", and "
-                                            + describeFailingRequests("reads and writes succeed"))
+                                            + describeFailingRequests(
+                                                    "reads"
+                                                            + withDefaultR()
+                                                            + " and "
+                                                            + writes()
+                                                            + " succeed"))
                     + ".";
         }
         String state =
@@ -83,11 +97,11 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
     private String writesGoOn() {
         boolean allRun = snapshot.running().count() == snapshot.nodes().size();
         if (allRun && NetworkSplit.of(snapshot).isPresent()) {
-            return "each side takes sloppy writes";
+            return "each side takes sloppy " + writes();
         }
         return snapshot.availability().spareForStrictRequests() < 0
-                ? "sloppy writes go on"
-                : "writes go on";
+                ? "sloppy " + writes() + " go on"
+                : writes() + " go on";
     }
 
     private String allUp() {
@@ -195,15 +209,26 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
                 && !snapshot.availability().refusesDefaultRequests();
     }
 
+    private String writes() {
+        return namesDefault ? "writes with the default W=" + snapshot.config().w() : "writes";
+    }
+
+    private String withDefaultR() {
+        return namesDefault ? " with the default R=" + snapshot.config().r() : "";
+    }
+
     /** Says which requests fail; returns {@code otherwise} if none do. */
     private String describeFailingRequests(String otherwise) {
         if (!snapshot.availability().takesWrites() && !snapshot.availability().answersReads()) {
-            return "reads and writes are refused (R=%d, W=%d)"
-                    .formatted(snapshot.config().r(), snapshot.config().w());
+            return "reads and writes are refused (%sR=%d, W=%d)"
+                    .formatted(
+                            namesDefault ? "default " : "",
+                            snapshot.config().r(),
+                            snapshot.config().w());
         }
         List<String> failing = new ArrayList<>();
         if (!snapshot.availability().takesWrites()) {
-            failing.add("writes are refused");
+            failing.add(writes() + " are refused");
         } else if (snapshot.availability().refusesNewKeys()) {
             failing.add("new keys are refused");
         } else if (snapshot.availability().lacksRoomForHints()) {
@@ -212,15 +237,15 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
                             + snapshot.availability().stateOfRefusedHints());
         } else if (!snapshot.availability().refusingWrites().isEmpty()) {
             failing.add(
-                    "writes with W="
-                            + snapshot.config().w()
+                    (namesDefault ? writes() : "writes with W=" + snapshot.config().w())
                             + " succeed only through "
                             + DisplayFormat.list(snapshot.availability().takingWrites()));
         }
         if (!snapshot.availability().answersReads()) {
-            failing.add(readsAtFirstStart(snapshot).orElse("reads are refused"));
+            failing.add(
+                    readsAtFirstStart(snapshot).orElse("reads" + withDefaultR() + " are refused"));
         } else if (!snapshot.availability().readsEveryKey()) {
-            failing.add("some keys cannot be read");
+            failing.add("some keys cannot be read" + withDefaultR());
         }
         if (!failing.isEmpty()) {
             return String.join(", and ", failing);

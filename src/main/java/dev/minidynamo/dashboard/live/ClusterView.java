@@ -24,11 +24,17 @@ public record ClusterView(
         List<LinkView> links,
         @Nullable RingDivide divide) {
 
+    /** Creates the view for a dashboard whose traffic is off. */
+    public static ClusterView of(ClusterSnapshot snapshot, Map<String, String> actionsInProgress) {
+        return of(snapshot, actionsInProgress, TrafficView.NEVER_ON);
+    }
+
     /**
      * Creates the view. {@code actionsInProgress} maps each node on which an action is running to a
      * text such as "killing…".
      */
-    public static ClusterView of(ClusterSnapshot snapshot, Map<String, String> actionsInProgress) {
+    public static ClusterView of(
+            ClusterSnapshot snapshot, Map<String, String> actionsInProgress, TrafficView traffic) {
         long page =
                 snapshot.ring().fingerprint()
                         + snapshot.shown().hashCode()
@@ -36,7 +42,7 @@ public record ClusterView(
         RingGeometry ring = RingGeometry.of(snapshot.shown(), snapshot.ring());
         return new ClusterView(
                 Long.toHexString(page),
-                HealthView.of(snapshot),
+                HealthView.of(snapshot, traffic.unusual()),
                 ring,
                 NodeHead.all(snapshot, ring, actionsInProgress),
                 snapshot.nodes().stream().map(node -> NodeFigures.of(snapshot, node)).toList(),

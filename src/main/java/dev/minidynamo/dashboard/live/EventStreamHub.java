@@ -90,10 +90,11 @@ public final class EventStreamHub {
     }
 
     private Moment momentOf(ClusterSnapshot snapshot) {
+        TrafficView trafficView = traffic.view();
         return new Moment(
                 snapshot,
-                ClusterView.of(snapshot, actionsInProgress),
-                traffic.view(),
+                ClusterView.of(snapshot, actionsInProgress, trafficView),
+                trafficView,
                 timeline.newestFirst(),
                 keyTotal.after(snapshot),
                 snapshot.keys() <= traffic.keyCount(),

@@ -290,7 +290,7 @@ public record KeyCopiesTable(
                         .toList();
         return keys.isEmpty()
                 ? ""
-                : "The newest write of %s has reached fewer than W=%d nodes. Even if it has failed, it is not undone, and spreads when the nodes reach each other again."
+                : "The newest write of %s has reached fewer nodes than the default W=%d. Even if it has failed, it is not undone, and spreads when the nodes reach each other again."
                         .formatted(DisplayFormat.list(keys), snapshot.config().w());
     }
 

@@ -2,18 +2,13 @@ package dev.minidynamo.dashboard.live;
 
 import dev.minidynamo.dashboard.live.KeyCopiesTable.Delivery;
 import dev.minidynamo.dashboard.live.KeyCopiesTable.KeyRow;
-import dev.minidynamo.store.model.ClusterConfig;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** The fragments that Live and the big screen share: the picture of the ring, and N, R and W. */
+/** The fragments that Live and the big screen share for the picture of the ring. */
 public final class RingFragments {
-
-    public record Quorum(int n, int r, int w) {}
-
-    record QuorumLine(Quorum quorum) {}
 
     record Arcs(List<NodeHead> heads) {}
 
@@ -27,13 +22,6 @@ public final class RingFragments {
     record Walk(KeyRow drawn, RingGeometry ring) {}
 
     private RingFragments() {}
-
-    public static Fragment quorum(ClusterConfig config) {
-        return new Fragment(
-                "parts/ring",
-                "quorum",
-                new QuorumLine(new Quorum(config.n(), config.r(), config.w())));
-    }
 
     /** Returns the parts of the picture, with the key that the table has chosen for it. */
     public static List<Fragment> picture(ClusterView cluster, KeyCopiesTable table) {

@@ -1,6 +1,9 @@
 package dev.minidynamo.dashboard.live;
 
+import dev.minidynamo.api.ExplainResponse;
 import dev.minidynamo.api.KeyLine;
+import dev.minidynamo.api.QuorumSetting;
+import dev.minidynamo.api.RequestOutcome;
 import dev.minidynamo.api.ValueLabel;
 import dev.minidynamo.client.ClientException;
 import dev.minidynamo.client.KeyClient;
@@ -11,7 +14,6 @@ import dev.minidynamo.client.Server;
 import dev.minidynamo.client.ServerAnswer;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.copies.TrafficKeys;
 import dev.minidynamo.process.ProcessSupervisor;
@@ -19,7 +21,6 @@ import dev.minidynamo.store.model.Key;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Service;
 
 import java.io.IOException;
@@ -29,18 +30,18 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Generates traffic that is slow enough to watch: twice a second, it reads one of a few keys and
- * writes the next word into it. Each key is always sent to the same coordinator, so that only one
- * node keeps a hint for it.
+ * writes the next word into it. Each key is always written through the same coordinator, so that
+ * only one node keeps a hint for it. It is read through the other nodes in turn, which can have an
+ * old copy.
  *
  * <p>Its values have a content type of their own. If the read finds another client's value, the
  * traffic leaves the key alone and continues with another name, such as {@code traffic/tea-2}.
@@ -89,12 +90,31 @@ public final class TrafficGenerator {
     /** The time for which a failed delete is repeated. After it, the key is left to expire. */
     private static final Duration DELETE_RETRY_TIMEOUT = Duration.ofMinutes(1);
 
+    /** The number of settings whose counts are kept. This many fit on the big screen. */
+    private static final int MAX_ROWS = 4;
+
+    /** The report of the node that has carried out a request. */
+    private record Report(Server coordinator, ExplainResponse response) {
+
+        /** Returns the time in the version, or 0. The writes of a key are seconds apart. */
+        long versionMillis() {
+            return Objects.requireNonNullElse(response.writtenAtMillis(), 0L);
+        }
+
+        String context() {
+            return Objects.requireNonNullElse(response.context(), "");
+        }
+
+        boolean hasValueOfTraffic() {
+            return String.valueOf(response.contentType()).endsWith("writer=traffic");
+        }
+    }
+
     private final ClusterPoller poller;
     private final NodeClient http;
     private final int maxWrites;
     private final Duration interval;
     private @Nullable Run run;
-    private volatile QuorumChoice quorum = QuorumChoice.DEFAULT;
     private volatile boolean closing;
 
     @Autowired
@@ -112,12 +132,31 @@ public final class TrafficGenerator {
 
     /** Switches the traffic on. If it is on already, it goes on with this quorum. */
     public synchronized void start(QuorumChoice chosen) {
-        quorum = chosen;
         if (run == null || !run.on) {
-            run = new Run();
+            run = new Run(chosen);
             run.thread.start();
-            poller.pollSoon();
         }
+        choose(chosen);
+    }
+
+    /** Lets the traffic go on with another quorum. Returns false if the traffic is off. */
+    public synchronized boolean choose(QuorumChoice chosen) {
+        if (run == null || !run.on) {
+            return false;
+        }
+        if (!settingOf(chosen).equals(settingOf(run.tallies.getLast().choice()))) {
+            run.beginTally(chosen);
+        }
+        poller.pollSoon();
+        return true;
+    }
+
+    private QuorumSetting settingOf(QuorumChoice choice) {
+        ClusterSnapshot cluster = poller.snapshot();
+        return new QuorumSetting(
+                Objects.requireNonNullElse(choice.r(), cluster.config().r()),
+                Objects.requireNonNullElse(choice.w(), cluster.config().w()),
+                Objects.requireNonNullElse(choice.mode(), cluster.mode()));
     }
 
     /** Returns the highest R and W that the nodes accept, which is N. */
@@ -163,17 +202,23 @@ public final class TrafficGenerator {
         return last != null && last.thread.isAlive() ? SUBJECTS.size() : 0;
     }
 
-    TrafficView view() {
+    public TrafficView view() {
         Run last = lastRun();
-        return last == null
-                ? TrafficView.NEVER_ON
-                : new TrafficView(
-                        last.on,
-                        DisplayFormat.number(last.succeeded.get()),
-                        DisplayFormat.number(last.failed.get()),
-                        last.state(),
-                        last.failure,
-                        quorum);
+        if (last == null) {
+            return TrafficView.NEVER_ON;
+        }
+        boolean on = last.on;
+        List<TrafficTally> tallies = last.tallies;
+        List<TrafficView.Row> rows =
+                tallies.stream()
+                        .map(tally ->
+                                new TrafficView.Row(settingOf(tally.choice()), tally.counts()))
+                        .toList();
+        return new TrafficView(
+                on,
+                rows,
+                tallies.getLast().failure(),
+                on && !rows.getLast().setting().equals(settingOf(QuorumChoice.DEFAULT)));
     }
 
     /** A run of the traffic, from switching it on to switching it off. */
@@ -185,25 +230,34 @@ public final class TrafficGenerator {
          */
         private final Map<Subject, Integer> numbers = new ConcurrentHashMap<>();
 
-        /** The subjects whose last turn has failed. */
-        private final Set<Subject> failing = ConcurrentHashMap.newKeySet();
+        /** For each key, the coordinator of its last successful write. */
+        private final Map<String, Server> lastWriters = new ConcurrentHashMap<>();
 
-        private final AtomicLong succeeded = new AtomicLong();
-        private final AtomicLong failed = new AtomicLong();
         private final Thread thread =
                 Thread.ofPlatform().daemon().name("traffic").unstarted(this::go);
-        private volatile String failure = "";
+
+        /** The last tally is the current one. */
+        private volatile List<TrafficTally> tallies;
+
         private volatile boolean on = true;
 
+        Run(QuorumChoice choice) {
+            tallies = List.of(new TrafficTally(choice));
+        }
+
         /**
-         * Returns "ok", "failing" or "recovered". The traffic has recovered once every key with a
-         * failed request has been read and written again.
+         * Drops a setting that has not reached every key, because a user who changes both R and W
+         * has only passed through it.
          */
-        String state() {
-            if (failed.get() == 0) {
-                return "ok";
+        private void beginTally(QuorumChoice choice) {
+            List<TrafficTally> next = new ArrayList<>(tallies);
+            if (next.getLast().counts().reads() < SUBJECTS.size()) {
+                next.removeLast();
+            } else if (next.size() == MAX_ROWS) {
+                next.removeFirst();
             }
-            return failing.isEmpty() ? "recovered" : "failing";
+            next.add(new TrafficTally(choice));
+            tallies = List.copyOf(next);
         }
 
         private void go() {
@@ -223,29 +277,49 @@ public final class TrafficGenerator {
         }
 
         private void readAndWrite(int turn) {
+            TrafficTally tally = tallies.getLast();
             int index = turn % SUBJECTS.size();
+            int round = turn / SUBJECTS.size();
             Subject subject = SUBJECTS.get(index);
             int number = numbers.getOrDefault(subject, 1);
             String key = key(subject, number);
-            try {
-                ServerAnswer read = send(index, KeyLine.get(utf8(key)), quorum.forRead());
-                succeeded.incrementAndGet();
-                if (read.status() != HttpStatus.NOT_FOUND.value() && !isWrittenByTraffic(read)) {
-                    numbers.put(subject, number + 1);
-                    return;
+            Server lastWriter = lastWriters.get(key);
+            Report read = read(key, readers(index, round, lastWriter), tally);
+            if (read == null) {
+                // Without a read, only an earlier write shows that the key is not another client's.
+                if (lastWriter != null) {
+                    write(key, nextWord(key, subject, round), "", index, tally);
                 }
-                String word = nextWord(key, subject, turn / SUBJECTS.size());
-                KeyLine put = KeyLine.put(utf8(key), utf8(word), TrafficKeys.CONTENT_TYPE);
-                send(
-                        index,
-                        put.replacing(read.context()),
-                        quorum.forWrite().ttl(String.valueOf(TTL.toSeconds())));
-                succeeded.incrementAndGet();
-                failing.remove(subject);
+            } else if (read.response.outcome() == RequestOutcome.NOT_FOUND
+                    || read.hasValueOfTraffic()) {
+                write(key, nextWord(key, subject, round), read.context(), index, tally);
+            } else {
+                numbers.put(subject, number + 1);
+            }
+        }
+
+        /** Reads a key and counts the read. Returns null if it fails. */
+        private @Nullable Report read(String key, List<Server> nodes, TrafficTally tally) {
+            long expectedMillis = tally.newestMillis(key);
+            try {
+                Report read = send(nodes, KeyLine.get(utf8(key)), tally.choice().forRead());
+                tally.countRead(key, read.versionMillis(), expectedMillis);
+                return read;
             } catch (IOException e) {
-                failing.add(subject);
-                failure = "Last failure: " + e.getMessage();
-                failed.incrementAndGet();
+                tally.countFailedRead(String.valueOf(e.getMessage()));
+                return null;
+            }
+        }
+
+        private void write(String key, String word, String context, int index, TrafficTally tally) {
+            KeyLine put = KeyLine.put(utf8(key), utf8(word), TrafficKeys.CONTENT_TYPE);
+            KeyQuery query = tally.choice().forWrite().ttl(String.valueOf(TTL.toSeconds()));
+            try {
+                Report written = send(writers(index), put.replacing(context), query);
+                lastWriters.put(key, written.coordinator);
+                tally.countWrite(key, written.versionMillis());
+            } catch (IOException e) {
+                tally.countFailedWrite(String.valueOf(e.getMessage()));
             }
         }
 
@@ -260,9 +334,12 @@ public final class TrafficGenerator {
                 Subject subject = SUBJECTS.get(turn);
                 byte[] key = utf8(key(subject, numbers.getOrDefault(subject, 1)));
                 try {
-                    ServerAnswer read = send(turn, KeyLine.get(key), KeyQuery.NONE);
-                    if (isWrittenByTraffic(read)) {
-                        send(turn, KeyLine.delete(key).replacing(read.context()), KeyQuery.NONE);
+                    Report read = send(writers(turn), KeyLine.get(key), KeyQuery.NONE);
+                    if (read.hasValueOfTraffic()) {
+                        send(
+                                writers(turn),
+                                KeyLine.delete(key).replacing(read.context()),
+                                KeyQuery.NONE);
                     }
                     turn++;
                 } catch (IOException e) {
@@ -302,31 +379,45 @@ public final class TrafficGenerator {
                 .orElse(words.getFirst());
     }
 
-    private static boolean isWrittenByTraffic(ServerAnswer read) {
-        String type = read.http().header("Content-Type");
-        return read.http().ok() && String.valueOf(type).endsWith("writer=traffic");
-    }
-
-    /**
-     * Sends a request through the node whose turn it is. If that node does not answer, tries the
-     * next one. If the request fails, throws an exception with a sentence for the page.
-     */
-    private ServerAnswer send(int turn, KeyLine request, KeyQuery query) throws IOException {
+    /** Returns the running nodes, beginning with the coordinator for the writes of a subject. */
+    private List<Server> writers(int index) {
         List<Server> nodes =
                 poller.snapshot().nodes().stream()
                         .filter(node -> node.answering() && !node.condition().stopped())
                         .map(NodeSnapshot::server)
                         .collect(Collectors.toCollection(ArrayList::new));
-        Collections.rotate(nodes, -turn);
+        Collections.rotate(nodes, -index);
+        return nodes;
+    }
+
+    /**
+     * Returns the running nodes, beginning with another one in each round. The coordinator of the
+     * last write comes last, because it would hide that other nodes have missed the write.
+     */
+    private List<Server> readers(int index, int round, @Nullable Server lastWriter) {
+        List<Server> nodes = writers(index);
+        int writer = Math.max(0, nodes.indexOf(lastWriter));
+        Collections.rotate(nodes, -writer - 1);
+        Collections.rotate(nodes.subList(0, Math.max(0, nodes.size() - 1)), -round);
+        return nodes;
+    }
+
+    /**
+     * Sends a request through the first of the nodes that answers. If the request fails, throws an
+     * exception with a sentence for the page. The request asks for an explanation, because only
+     * that has the version of a deleted key.
+     */
+    private Report send(List<Server> nodes, KeyLine request, KeyQuery query) throws IOException {
         ServerAnswer answer;
         try {
-            answer = new KeyClient(http, () -> nodes, TIMEOUT).send(request, query);
+            answer = new KeyClient(http, () -> nodes, TIMEOUT).send(request, query.explained());
         } catch (ClientException noAnswer) {
             throw new IOException("No node answers.", noAnswer);
         }
-        if (!answer.succeeded()) {
+        ExplainResponse response = answer.succeeded() ? answer.as(ExplainResponse.class) : null;
+        if (response == null) {
             throw new IOException(answer.http().refusal(answer.server().name()));
         }
-        return answer;
+        return new Report(answer.server(), response);
     }
 }

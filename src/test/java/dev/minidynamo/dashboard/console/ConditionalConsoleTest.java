@@ -33,6 +33,8 @@ class ConditionalConsoleTest {
                         "seat",
                         "seen",
                         seen,
+                        "w",
+                        "1",
                         "ifUnchanged",
                         "true"),
                 CLUSTER);
@@ -52,7 +54,8 @@ class ConditionalConsoleTest {
     @Test
     void onlyAWriteCarriesTheConditionAndIsStrict() {
         assertThat(ticked("put", "seat", "7-n1-3f").curl("", null))
-                .contains("'If-Match: \"7-n1-3f\"'", "mode=strict");
+                .contains("'If-Match: \"7-n1-3f\"'", "mode=strict")
+                .doesNotContain("w=1");
         assertThat(ticked("delete", "seat", "").curl("", null)).contains("'If-None-Match: *'");
         assertThat(ticked("get", "seat", "").curl("", null)).doesNotContain("Match", "strict");
     }

@@ -11,9 +11,9 @@ class ControlFormsTest {
 
     @Test
     void theTrafficGetsTheChosenQuorumAndAnEmptyFieldChoosesTheDefault() {
-        assertThat(ControlForms.quorum(new ControlRequests.Traffic(true, 1, 3, "strict"), 3))
+        assertThat(ControlForms.quorum(new ControlRequests.Quorum(1, 3, "strict"), 3))
                 .isEqualTo(new QuorumChoice(1, 3, "strict"));
-        assertThat(ControlForms.quorum(new ControlRequests.Traffic(true, null, null, ""), 3))
+        assertThat(ControlForms.quorum(new ControlRequests.Quorum(null, null, ""), 3))
                 .isEqualTo(QuorumChoice.DEFAULT);
     }
 }

@@ -91,6 +91,12 @@ class ClusterHeadlineTest {
     @Test
     void theBriefFormLeavesOutWhatTheBigScreenDraws() {
         assertThat(new ClusterHeadline(hinted(4, UP, DOWN, UP)).brief()).isEqualTo("n2 is down.");
+        assertThat(new ClusterHeadline(snapshot(UP, DOWN, DOWN), true).brief())
+                .endsWith("are refused (default R=2, W=2).");
+        assertThat(
+                        new ClusterHeadline(cut(snapshot(CUT_OFF, UP, UP), "n1-n2", "n1-n3"), true)
+                                .brief())
+                .contains("writes with the default W=2 succeed only through n2 and n3");
         assertThat(new ClusterHeadline(cut(snapshot(CUT_OFF, UP, UP), "n1-n2", "n1-n3")).brief())
                 .isEqualTo(
                         "The network is split, so writes with W=2 succeed only through n2 and n3.");

@@ -75,7 +75,8 @@ class KeyCopiesTableTest {
                 .hint("herb", "basil", 9_000, "n1", "n2");
 
         assertThat(KeyCopiesTable.of(copies.in(split), null, 0).unconfirmed())
-                .startsWith("The newest write of herb has reached fewer than W=2 nodes.");
+                .startsWith(
+                        "The newest write of herb has reached fewer nodes than the default W=2.");
 
         copies.copy("herb", "basil", 9_000, "n3");
         assertThat(KeyCopiesTable.of(copies.in(split), null, 0).unconfirmed()).isEmpty();

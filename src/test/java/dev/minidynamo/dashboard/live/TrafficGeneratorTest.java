@@ -69,7 +69,10 @@ class TrafficGeneratorTest {
     }
 
     private String counts() {
-        return traffic.view().succeeded() + " succeeded, " + traffic.view().failed() + " failed";
+        return traffic.view().counts().succeeded()
+                + " succeeded, "
+                + traffic.view().counts().failed()
+                + " failed";
     }
 
     private Set<String> keys(String method) {
@@ -134,13 +137,13 @@ class TrafficGeneratorTest {
         await().until(() -> n1.asked.size() > 3);
 
         assertThat(counts()).isEqualTo("0 succeeded, 5 failed");
-        assertThat(traffic.view().failure()).matches("Last failure: n\\d says: too few replicas");
+        assertThat(traffic.view().failure()).matches("n\\d says: too few replicas");
         nodes.all().forEach(node -> node.refuses = false);
         await().until(n1.values::isEmpty);
     }
 
     @Test
-    void failuresAreOverOnceTheirKeysSucceedAgain() {
+    void failuresAreOverOnceTheyNoLongerRecur() {
         traffic = new TrafficGenerator(poller, http, 1_000, Duration.ofMillis(20));
         assertThat(traffic.view().state()).isEqualTo("ok");
         nodes.all().getFirst().refuses = true;
@@ -149,13 +152,73 @@ class TrafficGeneratorTest {
 
         nodes.all().getFirst().refuses = false;
         await().until(() -> traffic.view().state().equals("recovered"));
-        assertThat(traffic.view().failed()).isNotEqualTo("0");
+        assertThat(traffic.view().counts().failed()).isPositive();
+        traffic.stopAndWait();
+    }
+
+    /** The fake nodes do not replicate, so every read through another node misses the write. */
+    @Test
+    void aKeyIsReadThroughOtherNodesThanItsWriterAndAMissedWriteMakesTheReadOld() {
+        traffic = new TrafficGenerator(poller, http, 1_000, Duration.ofMillis(20));
+        traffic.start(QuorumChoice.DEFAULT);
+        await().until(() -> traffic.view().counts().oldReads() >= 10);
+
+        assertThat(nodes.all().getFirst().asked)
+                .contains("PUT traffic/tea")
+                .doesNotContain("GET traffic/tea");
+        assertThat(nodes.all().subList(1, 3))
+                .allSatisfy(node ->
+                        assertThat(node.asked)
+                                .contains("GET traffic/tea")
+                                .doesNotContain("PUT traffic/tea"));
         traffic.stopAndWait();
     }
 
     @Test
+    void aKeyThatItHasWrittenIsWrittenAgainAfterAFailedRead() {
+        traffic = new TrafficGenerator(poller, http, 1_000, Duration.ofMillis(20));
+        traffic.start(QuorumChoice.DEFAULT);
+        await().until(() -> traffic.view().counts().writes() >= 5);
+
+        traffic.choose(new QuorumChoice(9, 1, null)); // the fake nodes refuse this R
+        await().until(() -> traffic.view().counts().writes() >= 5);
+
+        assertThat(traffic.view().counts().failedReads()).isGreaterThanOrEqualTo(5);
+        assertThat(traffic.view().counts().failedWrites()).isZero();
+        traffic.stopAndWait();
+    }
+
+    @Test
+    void eachSettingBeginsARowAndTheLastFourStay() {
+        traffic = new TrafficGenerator(poller, http, 1_000, Duration.ofMillis(20));
+        assertThat(traffic.choose(new QuorumChoice(1, 1, null))).isFalse();
+        traffic.start(QuorumChoice.DEFAULT);
+        for (int rw : new int[] {22, 11, 13, 31, 33}) {
+            traffic.choose(new QuorumChoice(rw / 10, rw % 10, null));
+            await().until(() -> traffic.view().counts().reads() >= 5);
+            assertThat(traffic.view().plain()).isEqualTo(rw == 22);
+        }
+
+        assertThat(traffic.view().rows())
+                .map(row -> row.setting().label())
+                .containsExactly("R=1, W=1", "R=1, W=3", "R=3, W=1", "R=3, W=3");
+        traffic.stopAndWait();
+    }
+
+    @Test
+    void aSettingThatWasOnlyPassedThroughLeavesNoRow() {
+        traffic = new TrafficGenerator(poller, http, supervisor);
+        traffic.start(new QuorumChoice(1, 2, null));
+        traffic.choose(new QuorumChoice(1, 1, null));
+
+        assertThat(traffic.view().rows())
+                .map(row -> row.setting().label())
+                .containsExactly("R=1, W=1");
+    }
+
+    @Test
     void itLeavesTheKeyOfAnotherClientAlone() {
-        nodes.all().getFirst().values.put("traffic/tea", new byte[] {'x'});
+        nodes.all().forEach(node -> node.values.put("traffic/tea", new byte[] {'x'}));
         new TrafficGenerator(poller, http, 10, Duration.ofMillis(100)).start(QuorumChoice.DEFAULT);
         await().until(() -> keys("DELETE").contains(" traffic/color"));
 

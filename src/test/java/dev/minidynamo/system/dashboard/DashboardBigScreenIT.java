@@ -56,7 +56,7 @@ class DashboardBigScreenIT extends DashboardFixture {
 
         keyboard.press("k", "Enter");
         screen.shows(screen.answer("Get"), "milk");
-        keyboard.press("Tab", "Tab", "Tab", "Tab", "Tab", "Tab", "Enter");
+        keyboard.press("Tab", "Tab", "Tab", "Tab", "Tab", "Enter");
         screen.shows(screen.answer("Delete"), "deleted");
         assertThat(cluster.get("n2", "cart/keys")).isNull();
 

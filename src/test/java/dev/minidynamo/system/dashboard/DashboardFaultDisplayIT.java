@@ -104,7 +104,7 @@ class DashboardFaultDisplayIT extends DashboardFixture {
         page.isIn("n1", "cut-off");
         cluster.awaitDown("n1", "n2");
         cluster.awaitDown("n1", "n3");
-        page.find("#console select[name=r]").selectOption("1");
+        page.find("#quorum [name=r]").selectOption("1");
         page.succeed("get", "alone", "");
         seen(page.result().locator(".headline")).containsText("may have a newer value");
         seen(page.result().locator(".headline use")).hasAttribute("href", "#icon-suspect");

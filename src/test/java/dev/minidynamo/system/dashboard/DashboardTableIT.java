@@ -205,11 +205,11 @@ class DashboardTableIT extends DashboardFixture {
         assertThat(violations(page.page())).isEmpty();
         page.press("Escape");
 
-        seen(page.find("#console-mode")).isHidden();
+        seen(page.find("#quorum [name=mode]")).isHidden();
         page.find("#everything").check();
-        page.find("#console-mode").selectOption("strict");
+        page.find("#quorum [name=mode]").selectOption("strict");
         page.find("#everything").uncheck();
-        seen(page.find("#console-mode")).isVisible();
+        seen(page.find("#quorum [name=mode]")).isVisible();
     }
 
     @Test

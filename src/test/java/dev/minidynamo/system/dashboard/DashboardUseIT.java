@@ -149,7 +149,7 @@ class DashboardUseIT extends DashboardFixture {
     void theConsoleTakesTheChosenNodeQuorumAndFormat() {
         DashboardPage page = live();
         page.find("#console select[name=node]").selectOption("n3");
-        page.find("#console select[name=w]").selectOption("3");
+        page.find("#quorum [name=w]").selectOption("3");
 
         page.find("#console input[value=hex]").check();
         page.succeed("put", "bytes", "00 ff 10");

@@ -299,7 +299,7 @@ class DemoIT {
     }
 
     private void mode(String mode) {
-        screen.find("#console-mode").selectOption(mode);
+        screen.find("#quorum [name=mode]").selectOption(mode);
     }
 
     private void has(String node, String values) {

@@ -102,12 +102,14 @@ class ControlController {
      */
     private ControlResult intervene(
             Intervention intervention, @Nullable String outage, Supplier<String> change) {
+        String writes = traffic.view().unusual() ? "writes with the default setting" : "writes";
         String warning =
                 outage == null
                         ? ""
                         : outage
-                                + ", too few nodes can reach each other. All writes will be refused"
-                                + " until you undo this.";
+                                + ", too few nodes can reach each other. All "
+                                + writes
+                                + " will be refused until you undo this.";
         ScenarioRun run = scenarios.running().orElse(null);
         if (run != null && forms.isUnconfirmed()) {
             String text =
@@ -122,7 +124,7 @@ class ControlController {
         }
         if (outage != null && forms.isUnconfirmed()) {
             throw new UnconfirmedActionException(
-                    "This stops all writes", warning, intervention.action());
+                    "This stops all " + writes, warning, intervention.action());
         }
         return ControlResult.of(scenarios.intervene(intervention, change));
     }
@@ -242,9 +244,18 @@ class ControlController {
             return ControlResult.of("Traffic is off. Its keys are being removed.");
         }
         scenarios.requireNoneRunning();
-        traffic.start(ControlForms.quorum(request, traffic.maxQuorum()));
+        traffic.start(ControlForms.quorum(request.quorum(), traffic.maxQuorum()));
         return ControlResult.of(
                 "Traffic is on: two reads and two writes a second, for at most ten minutes.");
+    }
+
+    /** Changes the R, W and mode of the traffic, but never switches it on. */
+    @PostMapping("/traffic/quorum")
+    ControlResult chooseQuorum(ControlRequests.Quorum request) {
+        return ControlResult.of(
+                traffic.choose(ControlForms.quorum(request, traffic.maxQuorum()))
+                        ? "Traffic goes on with this setting."
+                        : "Traffic is off, so nothing has changed.");
     }
 
     @GetMapping("/scenarios")

@@ -21,10 +21,11 @@ import dev.minidynamo.dashboard.live.LinkView;
 import dev.minidynamo.dashboard.live.Moment;
 import dev.minidynamo.dashboard.live.NodeFigures;
 import dev.minidynamo.dashboard.live.NodeHead;
+import dev.minidynamo.dashboard.live.QuorumFragment;
 import dev.minidynamo.dashboard.live.QuorumTableFragment;
 import dev.minidynamo.dashboard.live.RingFragments;
 import dev.minidynamo.dashboard.live.RingGeometry;
-import dev.minidynamo.dashboard.live.TrafficChoice;
+import dev.minidynamo.dashboard.live.TrafficFragment;
 import dev.minidynamo.dashboard.live.TrafficView;
 import dev.minidynamo.dashboard.scenario.ScenarioDisplay;
 import dev.minidynamo.dashboard.scenario.ScenarioPanel;
@@ -52,8 +53,6 @@ class LiveFragments {
     public record NodeAddress(String node, String published, String url) {}
 
     record HealthBar(HealthView health, TrafficView traffic, boolean readOnly) {}
-
-    record TrafficCard(TrafficChoice trafficChoice, boolean readOnly) {}
 
     record Health(HealthView health) {}
 
@@ -177,7 +176,7 @@ class LiveFragments {
         boolean readOnly = settings.readOnly();
         KeyCopiesTable table = table(moment, chosen, story);
         KeyCopiesTable.RingKey ringKey = new KeyCopiesTable.RingKey(table.shown(), chosen != null);
-        ConsoleChoices choices = ConsoleChoices.of(moment.snapshot(), target.node(), target.mode());
+        ConsoleChoices choices = ConsoleChoices.of(moment.snapshot(), target.node());
         List<NodeAddress> addresses =
                 cluster.heads().stream()
                         .map(NodeHead::id)
@@ -197,14 +196,11 @@ class LiveFragments {
                                 "parts/health",
                                 "health",
                                 new HealthBar(health, moment.traffic(), readOnly)),
-                        new Fragment(
-                                "parts/health",
-                                "traffic-card",
-                                new TrafficCard(TrafficChoice.of(moment), readOnly)),
+                        TrafficFragment.of(moment.traffic()),
                         new Fragment("parts/health", "nodes-file", new Health(health)),
                         new Fragment("parts/health", "sentence", new Health(health)),
                         new Fragment("parts/ring", "ring-head", new RingHead(ring, readOnly)),
-                        RingFragments.quorum(moment.snapshot().config()),
+                        QuorumFragment.of(moment.snapshot(), target),
                         new Fragment("parts/ring", "ring-legend", new RingLegend(heads)),
                         new Fragment("parts/live", "lookup-offer", new LookupOffer(ringKey)),
                         new Fragment(
@@ -243,7 +239,6 @@ class LiveFragments {
                         new Fragment(
                                 "parts/timeline", "last-events", new LastEvents(lastEvents, WORDS)),
                         new Fragment("parts/console", "console-node", new Choices(choices)),
-                        new Fragment("parts/console", "console-mode", new Choices(choices)),
                         new Fragment(
                                 "parts/console", "console-buttons", new Buttons(moment.empty())));
         return Stream.concat(own.stream(), RingFragments.picture(cluster, table).stream()).toList();

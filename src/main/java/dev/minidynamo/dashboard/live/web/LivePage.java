@@ -50,8 +50,7 @@ class LivePage {
                 .addObject("moment", moment)
                 .addObject("config", moment.snapshot().config())
                 .addObject("form", form)
-                .addObject(
-                        "choices", ConsoleChoices.of(moment.snapshot(), form.node(), form.mode()))
+                .addObject("choices", ConsoleChoices.of(moment.snapshot(), form.node()))
                 .addObject("chosen", chosen == null ? null : EncodedKey.of(chosen))
                 .addObject("samples", hub.samples())
                 .addObject("timeline", moment.events())

@@ -6,7 +6,8 @@ import static dev.minidynamo.dashboard.cluster.SampleSnapshots.NOW;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.client.QuorumChoice;
+import dev.minidynamo.api.QuorumSetting;
+import dev.minidynamo.api.RequestCounts;
 import dev.minidynamo.dashboard.AbstractDashboardTest;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.EventTimeline;
@@ -45,7 +46,14 @@ class LiveHtmlTest extends AbstractDashboardTest {
 
     private static Moment moment(ClusterSnapshot sample, EventTimeline.Event... events) {
         TrafficView traffic =
-                new TrafficView(true, "92", "3", "failing", "n1 refused", QuorumChoice.DEFAULT);
+                new TrafficView(
+                        true,
+                        List.of(
+                                new TrafficView.Row(
+                                        new QuorumSetting(2, 2, "sloppy"),
+                                        new RequestCounts(48, 1, 47, 2, 5))),
+                        "<n1> refused",
+                        false);
         return new Moment(
                 sample, ClusterView.of(sample, Map.of()), traffic, List.of(events), 0, false, NOW);
     }
@@ -121,7 +129,7 @@ class LiveHtmlTest extends AbstractDashboardTest {
                         .copy("lunch", "fish", 5_000, "n1")
                         .hint("lunch", "fish", 5_000, "n1", "n2")
                         .in(SampleSnapshots.healthy(3));
-        ConsoleTarget lunch = new ConsoleTarget("lunch", null, null, null);
+        ConsoleTarget lunch = new ConsoleTarget("lunch", null, null, null, null, null);
 
         Document lookup =
                 Jsoup.parse(
@@ -212,7 +220,7 @@ class LiveHtmlTest extends AbstractDashboardTest {
 
         Document page = ring(new SampleCopies().in(five));
 
-        assertThat(page(SampleSnapshots.healthy(3)).select("#quorum").text())
+        assertThat(page(SampleSnapshots.healthy(3)).select("#quorum p").text())
                 .isEqualTo("N = 3 copies per key. Default: write W = 2, read R = 2.");
         assertThat(page.select("#key-mark").text()).isEqualTo("example: hello");
         assertThat(page.select("#walk [data-owner]").eachAttr("data-owner"))
@@ -276,13 +284,17 @@ class LiveHtmlTest extends AbstractDashboardTest {
 
         assertThat(page.select("#last-events .text").eachText())
                 .containsExactly("<b>4", "<b>3", "<b>2");
-        assertThat(page.select(".count bdi").eachText()).containsExactly("92", "3");
+        assertThat(page.select(".count bdi").eachText()).containsExactly("92", "3", "5");
+        assertThat(page.select("#traffic-results tbody tr > *").eachText())
+                .containsExactly("R=2, W=2", "1 of 48", "2 of 47", "5 of 47");
+        assertThat(page.select("#traffic-results .failure").text())
+                .isEqualTo("Traffic: <n1> refused");
     }
 
     @Test
     void anEmptyTableOffersTrafficUntilItIsOn() {
         ClusterSnapshot empty = SampleSnapshots.healthy(3);
-        TrafficView off = new TrafficView(false, "0", "0", "ok", "", QuorumChoice.DEFAULT);
+        TrafficView off = TrafficView.NEVER_ON;
         Moment moment =
                 new Moment(empty, ClusterView.of(empty, Map.of()), off, List.of(), 0, true, NOW);
 
