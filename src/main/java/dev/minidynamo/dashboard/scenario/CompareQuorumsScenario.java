@@ -1,10 +1,11 @@
 package dev.minidynamo.dashboard.scenario;
 
+import dev.minidynamo.api.QuorumSetting;
 import dev.minidynamo.api.QuorumTable;
 import dev.minidynamo.api.QuorumTable.Row;
 import dev.minidynamo.api.QuorumTable.State;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.scenario.QuorumProbe.Setting;
+import dev.minidynamo.store.model.ClusterConfig;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,10 +13,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Measures what several choices of R and W cost in a healthy cluster, with a dead node and in a
- * split.
+ * Measures what several choices of R and W cost in a healthy cluster, with a slow node, in a split
+ * and with a dead node. The kill comes last, so that no state has a node that has just started.
  */
 final class CompareQuorumsScenario implements Scenario.Script {
 
@@ -29,19 +31,31 @@ final class CompareQuorumsScenario implements Scenario.Script {
      * The time after which a state ends with fewer turns, so that a slow cluster has its table soon
      * too.
      */
-    private static final Duration MAX_TIME_OF_STATE = Duration.ofSeconds(15);
+    private static final Duration MAX_TIME_OF_STATE = Duration.ofSeconds(11);
+
+    /**
+     * The turns at the beginning of a state that are not counted. The first request that meets a
+     * fault runs code that Java has yet to load, and would always be the slowest one.
+     */
+    private static final int UNCOUNTED_TURNS = 3;
+
+    /**
+     * The delay of the slow node's links. It is well above the time of a request to a cold node.
+     */
+    static final int DELAY_MILLIS = 100;
 
     private final ScenarioOperations operations;
     private final ScenarioCluster cluster;
     private final List<String> nodes;
 
     /**
-     * The node that dies, and is cut off later. It owns all keys, so that its faults affect them.
+     * The node that is slowed, cut off and killed. It owns all keys, so that its faults affect
+     * them.
      */
     private final String victim;
 
     private final List<String> others;
-    private final List<Setting> settings;
+    private final List<QuorumSetting> settings;
     private final List<QuorumProbe> probes = new ArrayList<>();
     private final List<State> states = new ArrayList<>();
 
@@ -52,7 +66,38 @@ final class CompareQuorumsScenario implements Scenario.Script {
         operations.check(nodes.size() > 1, "This scenario needs at least two nodes.");
         this.victim = nodes.getLast();
         this.others = nodes.subList(0, nodes.size() - 1);
-        this.settings = Setting.allFor(cluster.config());
+        this.settings = settingsFor(cluster.config());
+    }
+
+    /**
+     * Returns the smallest quorums, majorities, both extremes, the cluster's own R and W, and
+     * strict requests if the cluster allows them.
+     */
+    private static List<QuorumSetting> settingsFor(ClusterConfig config) {
+        int n = config.n();
+        int majority = n / 2 + 1;
+        Stream<QuorumSetting> strict =
+                config.r() + config.w() > n
+                        ? Stream.of(new QuorumSetting(config.r(), config.w(), "strict"))
+                        : Stream.empty();
+        return Stream.concat(
+                        Stream.of(
+                                sloppy(1, 1),
+                                sloppy(majority, majority),
+                                sloppy(1, n),
+                                sloppy(n, 1),
+                                sloppy(config.r(), config.w())),
+                        strict)
+                .distinct()
+                .toList();
+    }
+
+    private static QuorumSetting sloppy(int r, int w) {
+        return new QuorumSetting(r, w, "sloppy");
+    }
+
+    private static String keyName(QuorumSetting setting) {
+        return setting.isStrict() ? "strict" : "r" + setting.r() + "w" + setting.w();
     }
 
     @Override
@@ -67,30 +112,34 @@ final class CompareQuorumsScenario implements Scenario.Script {
                 new ScenarioStep(
                         "Measure the healthy cluster",
                         "Each write is followed by a read through another node. A read is old if it"
-                                + " misses a successful write.",
+                                + " misses a value that was written or read before.",
                         this::measureHealthy),
                 new ScenarioStep(
-                        "Kill " + victim + ", and measure again",
-                        "A request fails if it needs more nodes than are running.",
-                        this::measureDead),
-                new ScenarioStep(
-                        "Start " + victim + " again",
-                        "The node gets the writes that it has missed.",
-                        this::restart),
+                        "Slow " + victim + " down, and measure again",
+                        "Its links get a delay of "
+                                + DELAY_MILLIS
+                                + " ms, and clients use the other nodes. A request is slow if it"
+                                + " needs the slow node.",
+                        this::measureSlow),
                 new ScenarioStep(
                         "Cut " + victim + " off, and measure again",
                         "Clients use both sides of the split. A setting that works on both sides"
                                 + " has old reads.",
-                        this::measureSplit));
+                        this::measureSplit),
+                new ScenarioStep(
+                        "Kill " + victim + ", and measure again",
+                        "The split ends first. A request fails if it needs more nodes than are"
+                                + " running.",
+                        this::measureDead));
     }
 
     private void prepare() throws InterruptedException {
-        for (Setting setting : settings) {
+        for (QuorumSetting setting : settings) {
             probes.add(
                     new QuorumProbe(
                             operations,
                             setting,
-                            ScenarioKeySet.ofNode(operations, victim, setting.keyName())));
+                            ScenarioKeySet.ofNode(operations, victim, keyName(setting))));
         }
         operations.show(probes.stream().map(QuorumProbe::key).toList());
         for (QuorumProbe probe : probes) {
@@ -105,22 +154,17 @@ final class CompareQuorumsScenario implements Scenario.Script {
         for (Row row : measure("healthy", "Healthy", nodes, _ -> nodes.size())) {
             operations.check(
                     row.failedReads() < row.reads() && row.failedWrites() < row.writes(),
-                    "With " + row.setting() + ", all reads or all writes failed.");
+                    "With " + row.setting().label() + ", all reads or all writes failed.");
         }
     }
 
-    private void measureDead() throws InterruptedException {
-        operations.kill(victim);
-        cluster.awaitKillNoticed(victim);
-        var _ = measure("dead", victim + " is dead", others, _ -> others.size());
-    }
-
-    private void restart() throws InterruptedException {
-        operations.start(victim);
-        cluster.awaitSettled();
+    private void measureSlow() throws InterruptedException {
+        cluster.slowDown(victim, DELAY_MILLIS);
+        var _ = measure("slow", victim + " is slow", others, _ -> nodes.size());
     }
 
     private void measureSplit() throws InterruptedException {
+        cluster.clearLinkFaults();
         cluster.cutOff(victim);
         cluster.awaitCutOffNoticed(victim);
         var _ =
@@ -129,10 +173,20 @@ final class CompareQuorumsScenario implements Scenario.Script {
                         victim + " is cut off",
                         nodes,
                         writer -> writer.equals(victim) ? 1 : others.size());
+    }
+
+    private void measureDead() throws InterruptedException {
+        cluster.clearLinkFaults();
+        cluster.awaitSettled();
+        operations.kill(victim);
+        cluster.awaitKillNoticed(victim);
+        var _ = measure("dead", victim + " is dead", others, _ -> others.size());
         show(
                 IntStream.range(0, settings.size())
                         .mapToObj(i ->
-                                new QuorumFinding(rowOf(0, i), rowOf(1, i), rowOf(2, i)).sentence())
+                                new QuorumFinding(
+                                                rowOf(0, i), rowOf(1, i), rowOf(2, i), rowOf(3, i))
+                                        .sentence())
                         .toList());
     }
 
@@ -144,31 +198,27 @@ final class CompareQuorumsScenario implements Scenario.Script {
      * Sends the requests of all settings in turn, so that Java's warm-up and a busy machine slow
      * all of them equally.
      *
+     * @param running the nodes to which clients send their requests
      * @param reachable returns the number of nodes that a node can reach, including itself
      */
     private List<Row> measure(
             String name, String title, List<String> running, ToIntFunction<String> reachable)
             throws InterruptedException {
+        long deadline = System.nanoTime() + MAX_TIME_OF_STATE.toNanos();
+        for (int turn = 0; turn < UNCOUNTED_TURNS; turn++) {
+            takeTurn(turn, running, reachable);
+        }
         probes.forEach(QuorumProbe::resetCounts);
         states.add(new State(name, title, rows()));
-        List<QuorumProbe> order = new ArrayList<>(probes);
-        int size = running.size();
-        long deadline = System.nanoTime() + MAX_TIME_OF_STATE.toNanos();
         // When the time is over, the loop goes on until each node has written and read equally
         // often.
         for (int turn = 0;
-                turn < TURNS && (turn % size != 0 || System.nanoTime() < deadline);
+                turn < TURNS
+                        && (turn == 0
+                                || turn % running.size() != 0
+                                || System.nanoTime() < deadline);
                 turn++) {
-            String writer = running.get(turn % size);
-            int distance = 1 + (turn / size) % Math.max(1, size - 1);
-            String reader = running.get((turn + distance) % size);
-            for (QuorumProbe probe : order) {
-                if (Thread.interrupted()) {
-                    throw new InterruptedException();
-                }
-                probe.takeTurn(writer, reachable.applyAsInt(writer), reader);
-            }
-            Collections.rotate(order, 1);
+            takeTurn(turn, running, reachable);
             states.set(states.size() - 1, new State(name, title, rows()));
             show(List.of());
             operations.progress(turn + 1, TURNS);
@@ -178,13 +228,32 @@ final class CompareQuorumsScenario implements Scenario.Script {
         return rows;
     }
 
+    private void takeTurn(int turn, List<String> running, ToIntFunction<String> reachable)
+            throws InterruptedException {
+        int size = running.size();
+        String writer = running.get(turn % size);
+        int distance = 1 + (turn / size) % Math.max(1, size - 1);
+        String reader = running.get((turn + distance) % size);
+        List<QuorumProbe> order = new ArrayList<>(probes);
+        Collections.rotate(order, turn);
+        for (QuorumProbe probe : order) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            probe.takeTurn(writer, reachable.applyAsInt(writer), reader);
+        }
+    }
+
     private List<Row> rows() {
         return probes.stream().map(QuorumProbe::row).toList();
     }
 
     private void show(List<String> findings) {
+        ClusterConfig config = cluster.config();
+        String reference = sloppy(config.r(), config.w()).label();
         operations.show(
-                new QuorumTable(nodes.size(), cluster.config().n(), List.copyOf(states), findings));
+                new QuorumTable(
+                        nodes.size(), config.n(), reference, List.copyOf(states), findings));
     }
 
     private static String summary(List<Row> rows) {
@@ -192,20 +261,20 @@ final class CompareQuorumsScenario implements Scenario.Script {
         return "%s of %s requests failed, and %s %s old"
                 .formatted(
                         DisplayFormat.number(
-                                rows.stream()
-                                        .mapToInt(row -> row.failedReads() + row.failedWrites())
-                                        .sum()),
+                                rows.stream().mapToInt(row -> row.counts().failed()).sum()),
                         DisplayFormat.number(
-                                rows.stream().mapToInt(row -> row.reads() + row.writes()).sum()),
+                                rows.stream().mapToInt(row -> row.counts().requests()).sum()),
                         DisplayFormat.count(old, "read"),
                         old == 1 ? "was" : "were");
     }
 
     @Override
     public String result() {
-        return summary(states.stream().flatMap(state -> state.rows().stream()).toList())
+        return "The table compares "
+                + DisplayFormat.count(settings.size(), "setting")
+                + ". "
                 + (settings.getLast().isStrict()
-                        ? ". No strict read was old."
-                        : ". The cluster's R and W allow no strict requests.");
+                        ? "No strict read was old."
+                        : "The cluster's R and W allow no strict requests.");
     }
 }

@@ -1,9 +1,10 @@
 package dev.minidynamo.dashboard.scenario;
 
+import dev.minidynamo.api.QuorumSetting;
 import dev.minidynamo.api.QuorumTable;
+import dev.minidynamo.api.RequestCounts;
 import dev.minidynamo.client.QuorumChoice;
 import dev.minidynamo.dashboard.console.ExplainedRequest;
-import dev.minidynamo.store.model.ClusterConfig;
 
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +13,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Writes the numbers 1, 2, 3 and so on into one key with one setting, and measures what reads
@@ -20,53 +20,15 @@ import java.util.stream.Stream;
  */
 final class QuorumProbe {
 
-    record Setting(int r, int w, String mode) {
-
-        /**
-         * Returns the smallest quorums, majorities, both extremes, and strict requests if the
-         * cluster allows them.
-         */
-        static List<Setting> allFor(ClusterConfig config) {
-            int n = config.n();
-            int majority = n / 2 + 1;
-            Stream<Setting> strict =
-                    config.r() + config.w() > n
-                            ? Stream.of(new Setting(config.r(), config.w(), "strict"))
-                            : Stream.empty();
-            return Stream.concat(
-                            Stream.of(
-                                    sloppy(1, 1),
-                                    sloppy(majority, majority),
-                                    sloppy(1, n),
-                                    sloppy(n, 1)),
-                            strict)
-                    .distinct()
-                    .toList();
-        }
-
-        private static Setting sloppy(int r, int w) {
-            return new Setting(r, w, "sloppy");
-        }
-
-        boolean isStrict() {
-            return mode.equals("strict");
-        }
-
-        String keyName() {
-            return isStrict() ? "strict" : "r" + r + "w" + w;
-        }
-
-        QuorumChoice choice() {
-            return new QuorumChoice(r, w, mode);
-        }
-    }
-
     private final ScenarioOperations operations;
     private final ScenarioCluster cluster;
-    private final Setting setting;
+    private final QuorumSetting setting;
+    private final QuorumChoice choice;
     private final String key;
     private int lastSent;
-    private int lastAcknowledged;
+
+    /** The highest number that was acknowledged or read. */
+    private int newest;
 
     /** The numbers whose writes have failed, but may still take effect. */
     private final Set<Integer> unconfirmed = new HashSet<>();
@@ -74,13 +36,13 @@ final class QuorumProbe {
     // The following fields are about the current state of the cluster.
     private final List<Long> readMicros = new ArrayList<>();
     private final List<Long> writeMicros = new ArrayList<>();
-    private int turns;
-    private int oldReads;
+    private RequestCounts counts = RequestCounts.NONE;
 
-    QuorumProbe(ScenarioOperations operations, Setting setting, String key) {
+    QuorumProbe(ScenarioOperations operations, QuorumSetting setting, String key) {
         this.operations = operations;
         this.cluster = operations.cluster();
         this.setting = setting;
+        this.choice = new QuorumChoice(setting.r(), setting.w(), setting.mode());
         this.key = key;
     }
 
@@ -90,7 +52,7 @@ final class QuorumProbe {
 
     /** Gives all owners the value 0. */
     void prepare(String coordinator) throws InterruptedException {
-        QuorumChoice all = new QuorumChoice(null, cluster.config().n(), setting.mode);
+        QuorumChoice all = new QuorumChoice(null, cluster.config().n(), setting.mode());
         cluster.await(
                 "every owner to store " + key,
                 () -> {
@@ -102,8 +64,7 @@ final class QuorumProbe {
     void resetCounts() {
         readMicros.clear();
         writeMicros.clear();
-        turns = 0;
-        oldReads = 0;
+        counts = RequestCounts.NONE;
     }
 
     /**
@@ -112,38 +73,39 @@ final class QuorumProbe {
      * @param reachable the number of nodes that the writer can reach, including itself
      */
     void takeTurn(String writer, int reachable, String reader) {
-        turns++;
         lastSent++;
-        ExplainedRequest write =
-                cluster.write(writer, key, String.valueOf(lastSent), setting.choice());
+        ExplainedRequest write = cluster.write(writer, key, String.valueOf(lastSent), choice);
         if (write.succeeded()) {
             operations.check(
-                    reachable >= setting.w,
+                    reachable >= setting.w(),
                     "A write with W=%d succeeded, although %s could reach fewer nodes."
-                            .formatted(setting.w, writer));
-            lastAcknowledged = lastSent;
+                            .formatted(setting.w(), writer));
+            newest = lastSent;
             writeMicros.add(latencyOf(write));
         } else if (!write.rejected()) {
             unconfirmed.add(lastSent);
         }
-        ExplainedRequest read = cluster.tryRead(reader, key, setting.choice());
+        counts = write.succeeded() ? counts.plusWrite() : counts.plusFailedWrite();
+        ExplainedRequest read = cluster.tryRead(reader, key, choice);
         if (read.succeeded()) {
             readMicros.add(latencyOf(read));
-            countIfOld(reader, read.values());
+            countRead(reader, read.values());
+        } else {
+            counts = counts.plusFailedRead();
         }
     }
 
-    private void countIfOld(String reader, List<String> values) {
+    private void countRead(String reader, List<String> values) {
         String value = values.isEmpty() ? "no value" : values.getFirst();
         int number = value.matches("\\d{1,9}") ? Integer.parseInt(value) : -1;
         // A failed strict write may take effect after a later one, and is then the newest write.
-        if (number < lastAcknowledged && !(setting.isStrict() && unconfirmed.contains(number))) {
-            oldReads++;
-            operations.check(
-                    !setting.isStrict(),
-                    "A strict read through %s returned %s, although the write of %d had succeeded."
-                            .formatted(reader, value, lastAcknowledged));
-        }
+        boolean old = number < newest && !(setting.isStrict() && unconfirmed.contains(number));
+        counts = counts.plusRead(old);
+        operations.check(
+                !(old && setting.isStrict()),
+                "A strict read through %s returned %s, although %d had been written or read before."
+                        .formatted(reader, value, newest));
+        newest = Math.max(newest, number);
     }
 
     /** Returns the coordinator's own time, which leaves out the dashboard's way to the node. */
@@ -153,16 +115,22 @@ final class QuorumProbe {
 
     QuorumTable.Row row() {
         return new QuorumTable.Row(
-                setting.r,
-                setting.w,
-                setting.mode,
-                turns,
-                turns - readMicros.size(),
-                turns,
-                turns - writeMicros.size(),
-                oldReads,
+                setting.r(),
+                setting.w(),
+                setting.mode(),
+                counts.reads(),
+                counts.failedReads(),
+                counts.writes(),
+                counts.failedWrites(),
+                counts.oldReads(),
                 median(readMicros),
-                median(writeMicros));
+                median(writeMicros),
+                slowest(readMicros),
+                slowest(writeMicros));
+    }
+
+    private static @Nullable Long slowest(List<Long> times) {
+        return times.stream().max(Long::compare).orElse(null);
     }
 
     private static @Nullable Long median(List<Long> times) {

@@ -70,7 +70,7 @@ final class RunningCluster implements ScenarioCluster {
     /** The temporary settings of this scenario: the request that every node gets, by its kind. */
     private final Map<Class<?>, Function<NodeApi, NodeResult<?>>> settings = new LinkedHashMap<>();
 
-    private final List<LinkChange> cuts = new ArrayList<>();
+    private final List<LinkChange> linkFaults = new ArrayList<>();
     private String addedNode = "";
 
     /**
@@ -198,7 +198,7 @@ final class RunningCluster implements ScenarioCluster {
     @Override
     public void renewFaults() throws InterruptedException {
         resendSettings();
-        cuts.forEach(control::renew);
+        linkFaults.forEach(control::renew);
     }
 
     @Override
@@ -215,7 +215,7 @@ final class RunningCluster implements ScenarioCluster {
     @Override
     public void heal(Consumer<String> evidence) throws InterruptedException {
         settings.clear();
-        cuts.clear();
+        linkFaults.clear();
         List<String> _ = control.endFaults();
         await("every node to be up", () -> nodes().stream().allMatch(this::isUp));
         retry(control::endFaults);
@@ -321,10 +321,21 @@ final class RunningCluster implements ScenarioCluster {
     }
 
     @Override
+    public void slowDown(String node, int delayMillis) {
+        changeLinks(
+                control.planLinkFault(
+                        new ControlRequests.Link(
+                                node, null, "slow", delayMillis, 0, SETTING_SECONDS, false)));
+    }
+
+    @Override
     public void cutOff(String node) {
-        LinkChange split = splitOf(node);
-        String _ = control.changeLinks(split);
-        cuts.add(split);
+        changeLinks(splitOf(node));
+    }
+
+    private void changeLinks(LinkChange change) {
+        String _ = control.changeLinks(change);
+        linkFaults.add(change);
     }
 
     private LinkChange splitOf(String node) {
@@ -344,7 +355,7 @@ final class RunningCluster implements ScenarioCluster {
 
     @Override
     public void clearLinkFaults() throws InterruptedException {
-        cuts.clear();
+        linkFaults.clear();
         retry(control::clearLinkFaults);
     }
 }

@@ -102,8 +102,8 @@ final class ScenarioCatalog {
                             "quorums",
                             "Compare quorums",
                             "Requests with several choices of R and W meet a healthy cluster, a"
-                                + " dead node and a split. A table shows how many fail, how many"
-                                + " reads are old, and how long they take.",
+                                    + " slow node, a split and a dead node. A table shows how many"
+                                    + " fail, how many reads are old, and how long they take.",
                             List.of("P3", "P5"),
                             70,
                             "quorums",

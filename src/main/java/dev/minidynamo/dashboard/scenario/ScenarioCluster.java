@@ -91,6 +91,9 @@ interface ScenarioCluster {
 
     // ---- faults and temporary settings
 
+    /** Delays the messages on all links of a node. */
+    void slowDown(String node, int delayMillis);
+
     /** Cuts all links of a node. */
     void cutOff(String node);
 
@@ -116,7 +119,9 @@ interface ScenarioCluster {
     /** Sends the temporary settings again, for nodes that have been started in the meantime. */
     void resendSettings() throws InterruptedException;
 
-    /** Renews the settings and the cut links, which would otherwise expire during a long talk. */
+    /**
+     * Renews the settings and the faults of links, which would otherwise expire during a long talk.
+     */
     void renewFaults() throws InterruptedException;
 
     /** Ends the temporary settings of the scenario, and leaves nodes and links as they are. */

@@ -421,6 +421,9 @@ final class ModelCluster implements ScenarioCluster {
         cut.add(node);
     }
 
+    @Override
+    public void slowDown(String node, int delayMillis) {}
+
     /** The model's nodes notice a fault at once. */
     @Override
     public void awaitKillNoticed(String node) {}

@@ -107,16 +107,17 @@ class DashboardScenariosIT extends DashboardFixture {
         assertThat(text)
                 .containsPattern("n3 is dead . R=1, W=3 . \\d+ of \\d+ . (\\d+) of \\1 ")
                 .containsPattern("n3 is cut off . R=1, W=1 (. \\d+ of \\d+ ){2}. [1-9]")
+                .containsPattern("- With R=1, W=3, .*[wW]rites waited for the slow node")
                 .contains("- With strict R=2, W=2, ");
         for (String path : List.of("/?scenario=quorums", "/big-screen?scenario=quorums")) {
             Page page =
                     chromium.open(
                             cluster.dashboardUrl() + path,
                             new Browser.NewContextOptions().setViewportSize(1024, 768));
-            seen(page.locator("#quorum-table [scope=row]")).hasCount(15);
+            seen(page.locator("#quorum-table [scope=row]")).hasCount(20);
             assertThat(page.locator("#quorum-table li").allTextContents())
                     .hasSize(5)
-                    .allMatch(finding -> text.contains(finding.replace('\u00a0', ' ')));
+                    .allMatch(finding -> text.contains(finding));
             assertThat(
                             page.evaluate(
                                     "document.querySelector('#quorum-table"
