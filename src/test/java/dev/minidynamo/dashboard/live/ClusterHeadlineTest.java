@@ -25,7 +25,9 @@ import dev.minidynamo.dashboard.copies.ClusterCopies;
 import dev.minidynamo.dashboard.copies.LatestNodeCopiesReport;
 import dev.minidynamo.dashboard.copies.SampleCopies;
 import dev.minidynamo.process.ProcessState;
+import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ring.Ring;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,6 +88,18 @@ class ClusterHeadlineTest {
                 .isEqualTo(
                         "The network is split (n1, n2 | n3, n4, n5), but each side takes sloppy"
                                 + " writes.");
+    }
+
+    @Test
+    void itNamesTheDefaultROfTheReadsThatAreRefused() {
+        Ring ring =
+                new Ring(
+                        new ClusterConfig("demo", SampleSnapshots.cluster(3).nodes(), 64, 3, 3, 1));
+        ClusterSnapshot cluster =
+                new ClusterSnapshot(NOW, ring, snapshot(UP, DOWN, UP).nodes(), List.of());
+
+        assertThat(new ClusterHeadline(cluster, true).text())
+                .contains("reads with the default R=3 are refused");
     }
 
     @Test

@@ -25,6 +25,9 @@ class QuorumProbeTest {
                 .isEqualTo(new Row(1, 1, "sloppy", 1, 0, 1, 0, 1, 0L, 1000L, 0L, 1000L));
 
         probe.resetCounts();
+        assertThat(probe.row())
+                .isEqualTo(new Row(1, 1, "sloppy", 0, 0, 0, 0, 0, null, null, null, null));
+
         probe.takeTurn("n1", 2, "n2");
         assertThat(probe.row())
                 .isEqualTo(new Row(1, 1, "sloppy", 1, 0, 1, 0, 0, 0L, 1000L, 0L, 1000L));
