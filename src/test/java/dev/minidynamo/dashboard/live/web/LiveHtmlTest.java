@@ -59,8 +59,10 @@ class LiveHtmlTest extends AbstractDashboardTest {
     }
 
     private Document page(ClusterSnapshot sample, EventTimeline.Event... events) {
-        Moment moment = moment(sample, events);
+        return page(moment(sample, events));
+    }
 
+    private Document page(Moment moment) {
         String html =
                 String.join(
                         "",
@@ -289,6 +291,20 @@ class LiveHtmlTest extends AbstractDashboardTest {
                 .containsExactly("R=2, W=2", "1 of 48", "2 of 47", "5 of 47");
         assertThat(page.select("#traffic-results .failure").text())
                 .isEqualTo("Traffic: <n1> refused");
+    }
+
+    @Test
+    void theCounterLeavesOutOldReadsIfEveryWriteHasFailed() {
+        ClusterSnapshot sample = SampleSnapshots.healthy(3);
+        TrafficView.Row row =
+                new TrafficView.Row(
+                        new QuorumSetting(1, 3, "sloppy"), new RequestCounts(13, 0, 12, 12, 0));
+        TrafficView traffic = new TrafficView(true, List.of(row), "refused", true);
+        ClusterView view = ClusterView.of(sample, Map.of());
+
+        Document page = page(new Moment(sample, view, traffic, List.of(), 0, false, NOW));
+
+        assertThat(page.select(".count bdi").eachText()).containsExactly("13", "12");
     }
 
     @Test
