@@ -17,8 +17,14 @@ const SCALES = [1, 0.9, 0.8, 0.7, 0.6, 0.5, 0.4];
 /** The newest answers shrink to fit; those before them give way instead. */
 const MIN_ANSWERS = 3;
 
+/** The classes that make the results of Traffic give way to the answers, in this order. */
+const TRAFFIC_CUTS = ["without-earlier-rows", "without-failure", "without-table"];
+
 /** The buttons and links that keys press, by their ids. */
 const SHORTCUTS = { v: "whole-page", h: "heal", w: "traffic", t: "theme", o: "switch-ring", n: "next-step" };
+
+/** Whether the console was used after the last choice for Traffic. What was used last gets the room. */
+let consoleIsLast = false;
 
 const showsRing = document.body.dataset.show === "ring";
 
@@ -35,6 +41,10 @@ on("acted", followLastRequest);
 on("redirected", ({ form, address }) => form.id === "console-form" && keepLastGet(address.searchParams));
 document.getElementById("console-key").addEventListener("input", () => keepLastGet(new URLSearchParams()));
 for (const news of ["snapshot", "delta"]) on(news, adjust);
+document.getElementById("quorum").addEventListener("change", () => {
+  consoleIsLast = false;
+  fitAll();
+});
 document.addEventListener("keydown", press);
 addEventListener("resize", fitAll);
 document.fonts.ready.then(fitAll);
@@ -61,6 +71,7 @@ function adjust({ fragments }) {
  * @param {HTMLFormElement} form
  */
 function followLastRequest(form) {
+  if (form.matches("#console-form, .merge, #traffic-form")) consoleIsLast = form.id !== "traffic-form";
   if (form.id === "console-form") {
     history.replaceState(null, "", location.pathname + (showsRing ? "?show=ring" : ""));
     document.getElementById("switch-ring").search = showsRing ? "" : "show=ring";
@@ -101,11 +112,18 @@ function announce() {
 function fitAll() {
   const list = document.getElementById("answers");
   list.style.removeProperty("--scale");
+  const column = list.parentElement;
+  column.classList.remove(...TRAFFIC_CUTS);
   const reasons = [...list.querySelectorAll(".why")];
   for (const part of [...list.children, ...reasons]) part.hidden = false;
   for (const answer of [...list.children].slice(0, -MIN_ANSWERS)) answer.hidden = overflows(list);
   // The audience has already seen the earlier reasons, so they give way before the text has to shrink.
   for (const reason of reasons.slice(0, -1)) reason.hidden = overflows(list);
+  if (consoleIsLast) {
+    for (const cut of TRAFFIC_CUTS) column.classList.toggle(cut, overflows(list));
+  } else if (document.getElementById("traffic-results").offsetHeight > 0) {
+    for (const answer of [...list.children].slice(0, -1)) answer.hidden ||= overflows(list);
+  }
   document.querySelectorAll("[data-fit]").forEach(shrink);
 }
 
