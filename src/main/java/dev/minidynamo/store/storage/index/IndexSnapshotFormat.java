@@ -42,6 +42,23 @@ public final class IndexSnapshotFormat {
      * After an exception, the index is incomplete and must not be used.
      */
     public static LogPosition load(Disk disk, String path, KeyIndex index) throws IOException {
+        return read(disk, path, body -> readBuckets(body, index), body -> readTail(body, index));
+    }
+
+    /**
+     * Returns the point of the log at which the replay begins. It verifies the checksums of all
+     * blocks, but loads none of them.
+     */
+    public static LogPosition readMark(Disk disk, String path) throws IOException {
+        return read(disk, path, _ -> {}, IndexSnapshotFormat::requireTail);
+    }
+
+    private interface BlockReader {
+        void read(byte[] body) throws DamagedException;
+    }
+
+    private static LogPosition read(Disk disk, String path, BlockReader buckets, BlockReader tail)
+            throws IOException {
         try (DiskFile file = disk.open(path)) {
             long size = file.size();
             byte[] body = block(file, 0, size, 0);
@@ -51,32 +68,17 @@ public final class IndexSnapshotFormat {
                 body = block(file, at, size, number);
                 at += FRAME + body.length;
                 if (at < size) {
-                    readBuckets(body, index);
+                    buckets.read(body);
                 }
             }
-            readTail(body, index);
+            tail.read(body);
             return mark;
         }
     }
 
-    /**
-     * Returns the point of the log at which the replay begins. It verifies the checksums of all
-     * blocks, but loads none of them.
-     */
-    public static LogPosition readMark(Disk disk, String path) throws IOException {
-        try (DiskFile file = disk.open(path)) {
-            long size = file.size();
-            byte[] body = block(file, 0, size, 0);
-            LogPosition mark = readHead(body);
-            long at = (long) FRAME + body.length;
-            for (int number = 1; at < size; number++) {
-                body = block(file, at, size, number);
-                at += FRAME + body.length;
-            }
-            if (body.length < Integer.BYTES || ByteBuffer.wrap(body).getInt() != END) {
-                throw new DamagedException("its tail is missing");
-            }
-            return mark;
+    private static void requireTail(byte[] body) throws DamagedException {
+        if (body.length < Integer.BYTES || ByteBuffer.wrap(body).getInt() != END) {
+            throw new DamagedException("its tail is missing");
         }
     }
 
