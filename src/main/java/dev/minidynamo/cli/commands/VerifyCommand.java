@@ -20,7 +20,8 @@ import java.util.stream.Stream;
         name = "verify",
         description =
                 "Compares the copies of all keys, and names the keys that differ. Changes nothing."
-                        + " The exit status is 0 only if all owners agree.")
+                        + " The exit status is 0 only if all owners agree. Without --timeout,"
+                        + " the comparison may take a minute.")
 public final class VerifyCommand extends AbstractRingCommand {
 
     /** The default of {@code --timeout} for the comparison. The node gives up before this time. */
