@@ -42,6 +42,9 @@ public final class LogCommand extends AbstractClientCommand {
     /** The limit of {@code --tail}, whose records' positions are kept in memory. */
     static final int MAX_TAIL = 100_000;
 
+    /** Lines are collected up to this size, because a write for each one is slow. */
+    private static final int BUFFER_CHARACTERS = 64 << 10;
+
     @Parameters(
             index = "0",
             paramLabel = "FOLDER",
@@ -118,7 +121,11 @@ public final class LogCommand extends AbstractClientCommand {
                 tail == null
                         ? new Printer(0, Long.MAX_VALUE, replayStart)
                         : new Printer(startOfTail(log, tail), tail, replayStart);
-        log.forEach(printer);
+        try {
+            log.forEach(printer);
+        } finally {
+            printer.flush();
+        }
         String records =
                 "%,d %s".formatted(printer.replayed, printer.replayed == 1 ? "record" : "records");
         printError(
@@ -157,6 +164,7 @@ public final class LogCommand extends AbstractClientCommand {
     /** Prints some of the wanted records, and every flaw. */
     private final class Printer implements LogListing.Visitor {
         private final ObjectWriter writer = jsonWriter();
+        private final StringBuilder lines = new StringBuilder();
         private final long firstPosition;
         private final LogPosition replayStart;
         private long remaining;
@@ -177,11 +185,20 @@ public final class LogCommand extends AbstractClientCommand {
             }
             remaining--;
             LogLine line = new LogLine(position, record);
-            out().println(
+            lines.append(
                             json
                                     ? TerminalText.escapeJson(
                                             writer.writeValueAsString(line.json()))
-                                    : TerminalText.escape(line.text()));
+                                    : TerminalText.escape(line.text()))
+                    .append(System.lineSeparator());
+            if (lines.length() >= BUFFER_CHARACTERS) {
+                flush();
+            }
+        }
+
+        void flush() {
+            out().append(lines);
+            lines.setLength(0);
             if (out().checkError() || System.out.checkError()) {
                 throw new OutputClosedException();
             }
@@ -189,6 +206,7 @@ public final class LogCommand extends AbstractClientCommand {
 
         @Override
         public void onFlaw(String path, Flaw flaw) {
+            flush();
             String place = LogLine.place(flaw.position());
             foundDamage |= flaw.kind() == Flaw.Kind.DAMAGED;
             printError(

@@ -25,6 +25,8 @@ record LogLine(long position, CellRecord record) {
     /** The length at which the text of a value is cut off. The JSON has the whole value. */
     static final int MAX_CHARACTERS = 80;
 
+    private static final int PLACE_WIDTH = 11;
+
     /**
      * What {@code --json} prints.
      *
@@ -54,13 +56,14 @@ record LogLine(long position, CellRecord record) {
                 values().isEmpty()
                         ? kind()
                         : values().stream().map(LogLine::text).collect(Collectors.joining(", "));
-        return "%-11s  %s  %s  %s  %s"
-                .formatted(
-                        place(position),
-                        CopyText.time(cell.version().wallMillis()),
-                        record.key().isHidden() ? "(" + record.key() + ")" : record.key(),
-                        cell.version(),
-                        contents);
+        String place = place(position);
+        return String.join(
+                "  ",
+                place + " ".repeat(Math.max(0, PLACE_WIDTH - place.length())),
+                CopyText.time(cell.version().wallMillis()),
+                record.key().isHidden() ? "(" + record.key() + ")" : record.key().toString(),
+                cell.version().toString(),
+                contents);
     }
 
     private static String text(Cell.Live value) {

@@ -14,8 +14,6 @@ import java.util.regex.Pattern;
  */
 public final class TerminalText {
 
-    private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
-
     /** The control characters that JSON allows in a string. */
     private static final Pattern CONTROL_IN_JSON = Pattern.compile("[\\x7F-\\x9F]");
 
@@ -25,7 +23,16 @@ public final class TerminalText {
 
     /** Returns one line, in which each control character is written like {@code \x1b}. */
     public static String escape(String text) {
-        return replace(CONTROL, text, "\\x%02x");
+        StringBuilder line = new StringBuilder(text.length());
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (Character.isISOControl(c)) {
+                line.append("\\x%02x".formatted((int) c));
+            } else {
+                line.append(c);
+            }
+        }
+        return line.toString();
     }
 
     /** Returns a key as it is, or with bytes such as {@code \x1b} if it is not printable text. */
@@ -54,13 +61,10 @@ public final class TerminalText {
 
     /** Returns the same JSON document without control characters in its strings. */
     static String escapeJson(String json) {
-        return replace(CONTROL_IN_JSON, json, "\\u%04X");
-    }
-
-    private static String replace(Pattern characters, String text, String format) {
-        return characters
-                .matcher(text)
+        return CONTROL_IN_JSON
+                .matcher(json)
                 .replaceAll(found ->
-                        Matcher.quoteReplacement(format.formatted((int) found.group().charAt(0))));
+                        Matcher.quoteReplacement(
+                                "\\u%04X".formatted((int) found.group().charAt(0))));
     }
 }
