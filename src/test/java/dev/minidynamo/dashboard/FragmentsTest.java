@@ -42,8 +42,8 @@ class FragmentsTest extends AbstractDashboardTest {
      */
     @ParameterizedTest
     @CsvSource({
-        "/?key=lunch, page=live&key=lunch&node=n1, 29",
-        "/?scenario=&keeper=n1&target=n2, page=live&scenario=&keeper=n1&target=n2&node=n1, 29",
+        "/?key=lunch, page=live&key=lunch&node=n1, 28",
+        "/?scenario=&keeper=n1&target=n2, page=live&scenario=&keeper=n1&target=n2&node=n1, 28",
         "/big-screen?key=lunch, page=big-screen&key=lunch&node=n1, 11",
         "/big-screen?key=lunch&show=ring, page=big-screen&key=lunch&node=n1&show=ring, 16",
         "/keys?import, page=keys, 1",
