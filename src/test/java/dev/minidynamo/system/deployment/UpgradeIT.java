@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -303,27 +304,33 @@ class UpgradeIT {
         cluster.await(more + " more writes", () -> keys.acknowledged() >= enough);
     }
 
-    /** Writes until the end; only a node that is being replaced may fail to take a write. */
     private void write(KeysWrittenOnce keys, AtomicInteger next, Set<String> failed) {
         try {
             ParallelClients.inParallel(
                     CLIENTS,
                     () -> {
                         while (!over) {
-                            int key = next.getAndIncrement();
-                            String node = keys.nodeOf(key);
-                            int status =
-                                    key % 2 == 0
-                                            ? keys.put(node, key)
-                                            : keys.put(node, key, "If-None-Match", "*");
-                            if (status != 204 && !node.equals(away)) {
-                                failed.add(node + " answered " + status + " for key-" + key);
-                            }
+                            writeOne(keys, next.getAndIncrement(), failed);
                             LockSupport.parkNanos(REST_NANOS);
                         }
                     });
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** A write may fail only if its node was being replaced when the write began or ended. */
+    private void writeOne(KeysWrittenOnce keys, int key, Set<String> failed) {
+        String node = keys.nodeOf(key);
+        boolean wasAway = node.equals(away);
+        Optional<HttpResponse<String>> answer =
+                key % 2 == 0 ? keys.send(node, key) : keys.send(node, key, "If-None-Match", "*");
+        boolean taken = answer.isPresent() && answer.get().statusCode() == 204;
+        if (!taken && !wasAway && !node.equals(away)) {
+            failed.add(
+                    "%s, key-%d: %s"
+                            .formatted(
+                                    node, key, answer.map(HttpResponse::body).orElse("no answer")));
         }
     }
 }

@@ -3,6 +3,8 @@ package dev.minidynamo.system.support;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.UncheckedIOException;
+import java.net.http.HttpResponse;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -20,7 +22,12 @@ public final class KeysWrittenOnce {
     }
 
     /** Writes a key through a node. Returns the status, or 0 if there was no answer. */
-    public int put(String node, int key, String... headers) {
+    public int put(String node, int key) {
+        return send(node, key).map(HttpResponse::statusCode).orElse(0);
+    }
+
+    /** Writes a key through a node, and returns the answer if there was one. */
+    public Optional<HttpResponse<String>> send(String node, int key, String... headers) {
         try {
             // The four rounds of a conditional write take seconds on new nodes of a busy machine.
             String url =
@@ -28,13 +35,13 @@ public final class KeysWrittenOnce {
                             + "/kv/key-"
                             + key
                             + (headers.length > 0 ? "?timeout=9000" : "");
-            int status = cluster.send("PUT", url, "value-" + key, headers).statusCode();
-            if (status == 204) {
+            HttpResponse<String> answer = cluster.send("PUT", url, "value-" + key, headers);
+            if (answer.statusCode() == 204) {
                 acknowledged.add(key);
             }
-            return status;
+            return Optional.of(answer);
         } catch (UncheckedIOException noAnswer) {
-            return 0;
+            return Optional.empty();
         }
     }
 
