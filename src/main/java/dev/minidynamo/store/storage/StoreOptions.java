@@ -45,8 +45,8 @@ public record StoreOptions(
     private static final long MAINTENANCE_MILLIS = 5_000;
 
     /**
-     * The default of {@code maxBlockKeys}. Larger blocks would slow down lists, which read whole
-     * blocks, and smaller blocks would take more memory.
+     * The default of {@code maxBlockKeys}. Larger blocks would slow down lists, which read a
+     * changed block as a whole, and smaller blocks would take more memory.
      */
     private static final int MAX_BLOCK_KEYS = 128;
 

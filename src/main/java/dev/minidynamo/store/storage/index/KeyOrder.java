@@ -9,7 +9,10 @@ import dev.minidynamo.store.storage.index.IndexBucket.Slot;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Finds the values of a {@link KeyIndex}, or its tombstones, by ranges of keys. The index itself is
@@ -18,8 +21,10 @@ import java.util.List;
  * <p>The keys are divided into blocks, like the leaves of a B-tree. For example, one block has the
  * keys from {@code apple} up to {@code milk}, and the next one those from {@code milk} on. A block
  * holds only a <i>short token</i> for each key, the upper half of its token, which leads to the key
- * in the index. So a key costs about five bytes. Within a block, the keys have no order. Nothing is
- * stored on disk.
+ * in the index. So a key costs about five bytes. Nothing is stored on disk.
+ *
+ * <p>A write adds its key at the end of the block, which is cheap. A list that needs only a part of
+ * a block sorts the block, so that the following lists can find their part by a binary search.
  *
  * <p>A list thus reads only the keys near its page. Tombstones need an order because an export also
  * lists the hints of deletes. Building the order takes a pass through all keys at each start.
@@ -169,25 +174,65 @@ final class KeyOrder {
         for (int at = blockOf(range.start()); at <= last; at++) {
             Block block = blocks.get(at);
             if (block.deadSinceMillis > nowMillis) {
-                index.entriesVisited += block.count;
-                // The value that expires last may be gone, so the time is determined anew.
-                block.deadSinceMillis = Long.MIN_VALUE;
-                for (Slot slot : entriesOf(at)) {
+                List<Slot> slots = block.sorted ? searchSorted(at, range) : entriesOf(at);
+                index.entriesVisited += slots.size();
+                if (slots.size() == block.count) {
+                    // The value that expires last may be gone, so the time is determined anew.
+                    block.deadSinceMillis = Long.MIN_VALUE;
+                }
+                boolean needsAll = true;
+                for (Slot slot : slots) {
                     block.prolong(slot.deadSinceMillis());
-                    if (slot.deadSinceMillis() > nowMillis && slot.isIn(range)) {
+                    if (!slot.isIn(range)) {
+                        needsAll = false;
+                    } else if (slot.deadSinceMillis() > nowMillis) {
                         alive.add(slot);
                     }
+                }
+                if (!needsAll) {
+                    block.sort(slots);
                 }
             }
         }
         return alive;
     }
 
-    /** Returns the entries of a block. Keys of any block can share a short token. */
+    /** Returns the entries of a sorted block that are in a range. */
+    private List<Slot> searchSorted(int at, KeyRange range) {
+        Block block = blocks.get(at);
+        KeyRange bounds = boundsOf(at);
+        int low = 0;
+        int high = block.count;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (entryOf(block.shortTokens[middle], bounds).compareKey(range.start()) < 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        List<Slot> slots = new ArrayList<>();
+        for (int i = low; i < block.count; i++) {
+            Slot slot = entryOf(block.shortTokens[i], bounds);
+            if (!slot.isIn(range)) {
+                break;
+            }
+            slots.add(slot);
+        }
+        return slots;
+    }
+
+    /** Returns the entry of a sorted block that has this short token. */
+    private Slot entryOf(int shortToken, KeyRange bounds) {
+        List<Slot> slots = new ArrayList<>(1);
+        index.findByShortToken(shortToken, slots);
+        keepThoseOfTheBlock(slots, bounds);
+        return slots.getFirst();
+    }
+
+    /** Returns the entries of a block that is not sorted. */
     private List<Slot> entriesOf(int at) {
         Block block = blocks.get(at);
-        KeyRange bounds =
-                new KeyRange(block.start, at + 1 < blocks.size() ? blocks.get(at + 1).start : null);
         int[] shortTokens = block.shortTokens;
         Arrays.sort(shortTokens, 0, block.count);
         List<Slot> slots = new ArrayList<>(block.count);
@@ -196,9 +241,19 @@ final class KeyOrder {
                 index.findByShortToken(shortTokens[i], slots);
             }
         }
-        slots.removeIf(slot -> slot.tombstone() != ofTombstones || !slot.isIn(bounds));
+        keepThoseOfTheBlock(slots, boundsOf(at));
         RuntimeAssertions.check(slots.size() == block.count, "the index has the keys of a block");
         return slots;
+    }
+
+    /** Removes the entries of other blocks, whose keys can have the same short token. */
+    private void keepThoseOfTheBlock(List<Slot> slots, KeyRange bounds) {
+        slots.removeIf(slot -> slot.tombstone() != ofTombstones || !slot.isIn(bounds));
+    }
+
+    private KeyRange boundsOf(int at) {
+        return new KeyRange(
+                blocks.get(at).start, at + 1 < blocks.size() ? blocks.get(at + 1).start : null);
     }
 
     /** Returns the number of the block to which a key or a bound belongs. */
@@ -231,6 +286,9 @@ final class KeyOrder {
         int[] shortTokens = {};
         int count;
 
+        /** Whether the short tokens are in the order of their keys, and each leads to one key. */
+        boolean sorted;
+
         /** By this time, all values of the block have expired, so a search can skip it. */
         long deadSinceMillis = Long.MIN_VALUE;
 
@@ -243,6 +301,7 @@ final class KeyOrder {
                 shortTokens = Arrays.copyOf(shortTokens, count + GROWTH);
             }
             shortTokens[count++] = slot.shortToken();
+            sorted = false;
             prolong(slot.deadSinceMillis());
         }
 
@@ -250,7 +309,19 @@ final class KeyOrder {
             shortTokens = Arrays.copyOf(shortTokens, count + other.count);
             System.arraycopy(other.shortTokens, 0, shortTokens, count, other.count);
             count += other.count;
+            sorted = false;
             prolong(other.deadSinceMillis);
+        }
+
+        /** Sorts the block, given all its entries. */
+        void sort(List<Slot> slots) {
+            Map<Key, Integer> byKey = new TreeMap<>();
+            slots.forEach(slot -> byKey.put(slot.key(), slot.shortToken()));
+            int at = 0;
+            for (int shortToken : byKey.values()) {
+                shortTokens[at++] = shortToken;
+            }
+            sorted = new HashSet<>(byKey.values()).size() == count;
         }
 
         void prolong(long untilMillis) {
@@ -263,6 +334,7 @@ final class KeyOrder {
                 at--;
             }
             shortTokens[at] = shortTokens[--count];
+            sorted = false;
             if (shortTokens.length > count + GROWTH) {
                 shortTokens = Arrays.copyOf(shortTokens, count);
             }

@@ -69,6 +69,34 @@ class KeyRangeScanTest {
         assertCheap(new ListKeys(KeyRange.ALL, true, 20), 20);
     }
 
+    @Test
+    void aShortListOfUnchangedBlocksVisitsOnlyItsOwnKeys() {
+        start(BLOCK_KEYS);
+        numbered(1_000).forEach(key -> put(store, key, VALUE));
+        ListKeys request = new ListKeys(KeyRange.ofPrefix(Key.utf8("k50").bytes()), false, 20);
+        assertCheap(request, 11);
+        long before = store.entriesVisited;
+
+        assertCheap(request, 11);
+
+        assertThat(store.entriesVisited - before).isEqualTo(11);
+    }
+
+    @Test
+    void aSortedBlockIsSkippedOnceAllItsValuesHaveExpired() {
+        start(BLOCK_KEYS);
+        numbered(50).forEach(key -> put(store, key, VALUE));
+        assertCheap(new ListKeys(KeyRange.ofPrefix(Key.utf8("k4").bytes()), false, 20), 11);
+        numbered(50).forEach(key -> put(store, key, expiringAt(NOW)));
+        ListKeys all = new ListKeys(KeyRange.ALL, false, 20);
+        assertCheap(all, 0);
+        long before = store.entriesVisited;
+
+        assertCheap(all, 0);
+
+        assertThat(store.entriesVisited).isEqualTo(before);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aListSkipsDeletedAndExpiredKeys(boolean expired) {
