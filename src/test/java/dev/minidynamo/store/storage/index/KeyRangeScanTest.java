@@ -83,6 +83,22 @@ class KeyRangeScanTest {
     }
 
     @Test
+    void eachKeyIsFoundAfterASortedBlockHasBeenJoinedWithTheNextOne() {
+        start(16);
+        // The 17th key splits the block into k10 to k17, and k18 to k26.
+        List<Key> keys = numbered(27).subList(10, 27);
+        keys.forEach(key -> put(store, key, VALUE));
+        keys.subList(2, 8).forEach(key -> put(store, key, DELETED));
+        assertCheap(new ListKeys(KeyRange.ofPrefix(keys.getFirst().bytes()), false, 20), 1);
+
+        keys.subList(8, 11).forEach(key -> put(store, key, DELETED));
+
+        for (Key key : keys.subList(11, 17)) {
+            assertCheap(new ListKeys(KeyRange.ofPrefix(key.bytes()), false, 20), 1);
+        }
+    }
+
+    @Test
     void aSortedBlockIsSkippedOnceAllItsValuesHaveExpired() {
         start(BLOCK_KEYS);
         numbered(50).forEach(key -> put(store, key, VALUE));
