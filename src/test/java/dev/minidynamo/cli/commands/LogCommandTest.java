@@ -144,6 +144,17 @@ class LogCommandTest extends CommandLineFixture {
     }
 
     @Test
+    void aRemarkOnDamageFollowsTheRecordsBeforeIt() throws IOException {
+        byte[] bytes = Files.readAllBytes(segment);
+        bytes[new String(bytes, StandardCharsets.ISO_8859_1).indexOf("[2J")] ^= 1;
+        Files.write(segment, bytes);
+
+        runWithErrorsIn(out, "log", folder.toString());
+
+        assertThat(out.toString()).containsSubsequence("soup", "are damaged", "a restart");
+    }
+
+    @Test
     void anIncompleteLastRecordIsTornUnlessTheNodeRuns() throws IOException {
         byte[] bytes = Files.readAllBytes(segment);
         byte[] longer = Arrays.copyOf(bytes, bytes.length + 3);

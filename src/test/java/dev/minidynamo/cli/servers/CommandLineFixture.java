@@ -42,9 +42,14 @@ public abstract class CommandLineFixture {
     }
 
     protected int run(String... arguments) {
+        return runWithErrorsIn(err, arguments);
+    }
+
+    /** With {@link #out} as {@code errors}, both outputs are mixed as in a terminal. */
+    protected int runWithErrorsIn(StringWriter errors, String... arguments) {
         CommandLine line = MainCommand.commandLine(arguments);
         line.setOut(new PrintWriter(out));
-        line.setErr(new PrintWriter(err));
+        line.setErr(new PrintWriter(errors));
         return line.execute(CommandLineFlags.normalise(arguments));
     }
 
