@@ -174,8 +174,13 @@ final class KeyOrder {
         for (int at = blockOf(range.start()); at <= last; at++) {
             Block block = blocks.get(at);
             if (block.deadSinceMillis > nowMillis) {
-                List<Slot> slots = block.sorted ? searchSorted(at, range) : entriesOf(at);
-                index.entriesVisited += slots.size();
+                List<Slot> slots;
+                if (block.sorted) {
+                    slots = searchSorted(at, range);
+                } else {
+                    slots = entriesOf(at);
+                    index.entriesVisited += block.count;
+                }
                 if (slots.size() == block.count) {
                     // The value that expires last may be gone, so the time is determined anew.
                     block.deadSinceMillis = Long.MIN_VALUE;
@@ -224,6 +229,7 @@ final class KeyOrder {
 
     /** Returns the entry of a sorted block that has this short token. */
     private Slot entryOf(int shortToken, KeyRange bounds) {
+        index.entriesVisited++;
         List<Slot> slots = new ArrayList<>(1);
         index.findByShortToken(shortToken, slots);
         keepThoseOfTheBlock(slots, bounds);

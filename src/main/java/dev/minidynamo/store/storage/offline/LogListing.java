@@ -26,7 +26,7 @@ import java.util.List;
  */
 public final class LogListing {
 
-    /** Receives what the log contains, in its order. */
+    /** Receives the records of the log in their order, and after each segment its flaws. */
     public interface Visitor {
 
         /** Receives an intact record; see {@link LogPosition#position()} for its position. */
