@@ -103,9 +103,18 @@ final class ReplayState {
         Arrays.fill(replayedNode(node).peerViews, new PeerView("", 0));
     }
 
+    /**
+     * A running node that leaves the ring becomes absent at once. The end of its process is
+     * reported later, or never if it runs on another machine.
+     */
     void applyRing(Membership members) {
         for (NodeId node : nodes) {
-            replayedNode(node).member = members.contains(node);
+            ReplayedNode replayed = replayedNode(node);
+            boolean leaves = replayed.member && !members.contains(node);
+            if (leaves && replayed.process == CollectedReplayNotes.State.UP) {
+                replayed.process = null;
+            }
+            replayed.member = members.contains(node);
         }
     }
 

@@ -415,6 +415,24 @@ class ReplayTest {
     }
 
     @Test
+    @Tag("slow")
+    void aNodeThatHasLeftIsAbsentAlthoughNobodyHasReportedItsEnd() {
+        NotedCluster nodes = NotedCluster.of(4);
+        nodes.tell(4, CollectedReplayNotes.State.UP);
+        nodes.put(1, "lunch", "soup").cluster.operator.toggleDesiredMember(nodes.node(4));
+        nodes.run(9_000).put(1, "lunch", "pizza");
+
+        assertThat(lastConditions(nodes)).containsExactly("up", "up", "up", "absent");
+    }
+
+    private static List<String> lastConditions(NotedCluster nodes) {
+        Recording recording = nodes.replay("lunch").recording();
+        return recording.events().getLast().states().stream()
+                .map(state -> recording.states().get(state).condition().toString())
+                .toList();
+    }
+
+    @Test
     void theOrderIsRightAlthoughTheClockOfANodeIsWrong() {
         NotedCluster nodes = NotedCluster.of(3);
         nodes.node(3).clock.jump(-3_000);
