@@ -164,6 +164,17 @@ public final class NodeProcess implements NodeProcessControl {
     }
 
     @Override
+    public void awaitEnd(Duration timeout) {
+        RunningNode current;
+        synchronized (this) { // only briefly, so that another thread can stop the process
+            current = process;
+        }
+        if (current != null) {
+            boolean _ = current.awaitExit(timeout);
+        }
+    }
+
+    @Override
     public synchronized NodeProcessView act(Action action) {
         // Report an exit since the last tick as a crash, not as the result of this action.
         if (process != null && hasEnded(process)) {

@@ -2,6 +2,7 @@ package dev.minidynamo.process;
 
 import dev.minidynamo.store.model.NodeId;
 
+import java.time.Duration;
 import java.util.Locale;
 
 /** Controls the process of one node, on this machine or through a remote agent. */
@@ -75,4 +76,10 @@ public interface NodeProcessControl {
 
     /** Stops the node. Does nothing if its process belongs to a remote agent. */
     default void stop() {}
+
+    /**
+     * Waits until the process has ended, or the timeout is over. Does nothing if the process
+     * belongs to a remote agent.
+     */
+    default void awaitEnd(Duration timeout) {}
 }

@@ -106,6 +106,29 @@ class ProcessSupervisorTest {
     }
 
     @Test
+    void theEndOfANodeThatHasLeftIsReportedAtOnce() {
+        List<NodeLaunchSpec> plans =
+                List.of(sleeping(new NodeId("n1")), sleeping(new NodeId("n2")));
+        try (ProcessSupervisor supervisor =
+                ProcessSupervisor.ofProcesses(
+                        ring(0, "n1", "n2"),
+                        plans,
+                        new ChildProcessStarter(command -> command),
+                        HTTP,
+                        (node, line) -> {},
+                        PLANNER)) {
+            NodeProcessControl n2 = supervisor.node(new NodeId("n2"));
+            supervisor.start();
+            supervisor.updateMembers(ring(1, "n1"));
+            await().during(Duration.ofMillis(500)).until(() -> n2.view().state().running());
+
+            ProcessHandle.of(n2.view().pid()).orElseThrow().destroy();
+
+            await().atMost(Duration.ofSeconds(3)).until(() -> !n2.view().state().running());
+        }
+    }
+
+    @Test
     void aNodeThatTheFileAddsIsKeptWhateverOlderRingsAreReported() {
         List<NodeLaunchSpec> plans =
                 List.of(sleeping(new NodeId("n1")), sleeping(new NodeId("n2")));
