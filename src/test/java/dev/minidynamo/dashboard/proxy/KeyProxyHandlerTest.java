@@ -27,9 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -558,10 +556,9 @@ class KeyProxyHandlerTest {
         });
     }
 
-    private static NodeProcessView dead() throws IOException {
-        try (ServerSocket unused = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return at(unused.getLocalPort());
-        }
+    /** A port that was only free a moment ago could be given to a stub, or to the proxy itself. */
+    private static NodeProcessView dead() {
+        return at(1);
     }
 
     private NodeProcessView node(Behaviour behaviour) throws IOException {
