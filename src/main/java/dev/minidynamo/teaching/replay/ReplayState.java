@@ -104,14 +104,13 @@ final class ReplayState {
     }
 
     /**
-     * A running node that leaves the ring becomes absent at once. The end of its process is
-     * reported later, or never if it runs on another machine.
+     * A node that leaves the ring becomes absent at once. The dashboard no longer observes it, so
+     * its last known state would never end.
      */
     void applyRing(Membership members) {
         for (NodeId node : nodes) {
             ReplayedNode replayed = replayedNode(node);
-            boolean leaves = replayed.member && !members.contains(node);
-            if (leaves && replayed.process == CollectedReplayNotes.State.UP) {
+            if (replayed.member && !members.contains(node)) {
                 replayed.process = null;
             }
             replayed.member = members.contains(node);
