@@ -197,6 +197,8 @@ public final class ProcessSupervisor implements AutoCloseable {
         if (find(id).isPresent()) {
             throw new ControlException("The node " + id + " already exists.");
         }
+        // An earlier node with this id may still hold the folder, for example if it is paused.
+        removed.stream().filter(old -> old.id().equals(id)).forEach(NodeProcessControl::stop);
         NodeProcessControl node = newProcess(planner().planJoin(cluster, id));
         nodes.add(node);
         node.start();

@@ -60,6 +60,16 @@ class ProcessSupervisorTest {
         return new Membership(epoch, cluster(ids), null, true);
     }
 
+    private static ProcessSupervisor ofSleepers(Membership ring, String... ids) {
+        return ProcessSupervisor.ofProcesses(
+                ring,
+                Stream.of(ids).map(id -> sleeping(new NodeId(id))).toList(),
+                new ChildProcessStarter(command -> command),
+                HTTP,
+                (node, line) -> {},
+                PLANNER);
+    }
+
     private static List<String> names(ProcessSupervisor supervisor) {
         return supervisor.views().stream().map(view -> view.id().value()).toList();
     }
@@ -81,15 +91,7 @@ class ProcessSupervisorTest {
 
     @Test
     void aNodeThatHasYetToJoinIsKeptAndOneThatLeftIsEnded() {
-        List<NodeLaunchSpec> plans = List.of(sleeping(new NodeId("n1")));
-        try (ProcessSupervisor supervisor =
-                ProcessSupervisor.ofProcesses(
-                        ring(0, "n1"),
-                        plans,
-                        new ChildProcessStarter(command -> command),
-                        HTTP,
-                        (node, line) -> {},
-                        PLANNER)) {
+        try (ProcessSupervisor supervisor = ofSleepers(ring(0, "n1"), "n1")) {
             supervisor.start();
             NodeProcessControl n2 =
                     supervisor.add(cluster("n1"), supervisor.nextName(cluster("n1")));
@@ -107,16 +109,7 @@ class ProcessSupervisorTest {
 
     @Test
     void theEndOfANodeThatHasLeftIsReportedAtOnce() {
-        List<NodeLaunchSpec> plans =
-                List.of(sleeping(new NodeId("n1")), sleeping(new NodeId("n2")));
-        try (ProcessSupervisor supervisor =
-                ProcessSupervisor.ofProcesses(
-                        ring(0, "n1", "n2"),
-                        plans,
-                        new ChildProcessStarter(command -> command),
-                        HTTP,
-                        (node, line) -> {},
-                        PLANNER)) {
+        try (ProcessSupervisor supervisor = ofSleepers(ring(0, "n1", "n2"), "n1", "n2")) {
             NodeProcessControl n2 = supervisor.node(new NodeId("n2"));
             supervisor.start();
             supervisor.updateMembers(ring(1, "n1"));
@@ -129,17 +122,22 @@ class ProcessSupervisorTest {
     }
 
     @Test
+    void aNodeThatHasLeftIsStoppedBeforeItsSuccessorStarts() {
+        try (ProcessSupervisor supervisor = ofSleepers(ring(0, "n1", "n2"), "n1", "n2")) {
+            NodeProcessControl first = supervisor.node(new NodeId("n2"));
+            supervisor.start();
+            supervisor.updateMembers(ring(1, "n1"));
+
+            NodeProcessControl second = supervisor.add(cluster("n1"), first.id());
+
+            assertThat(first.view().state()).isEqualTo(ProcessState.STOPPED);
+            assertThat(second.view().state()).isEqualTo(ProcessState.STARTING);
+        }
+    }
+
+    @Test
     void aNodeThatTheFileAddsIsKeptWhateverOlderRingsAreReported() {
-        List<NodeLaunchSpec> plans =
-                List.of(sleeping(new NodeId("n1")), sleeping(new NodeId("n2")));
-        try (ProcessSupervisor supervisor =
-                ProcessSupervisor.ofProcesses(
-                        ring(2, "n1"),
-                        plans,
-                        new ChildProcessStarter(command -> command),
-                        HTTP,
-                        (node, line) -> {},
-                        PLANNER)) {
+        try (ProcessSupervisor supervisor = ofSleepers(ring(2, "n1"), "n1", "n2")) {
             supervisor.updateMembers(ring(1, "n1", "n2")); // from the old folder of n2
             supervisor.updateMembers(ring(2, "n1"));
 
