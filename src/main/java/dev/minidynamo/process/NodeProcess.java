@@ -93,7 +93,7 @@ public final class NodeProcess implements NodeProcessControl {
 
     private NodeLaunchSpec launchSpec;
     private volatile NodeProcessView view;
-    private @Nullable RunningNode process;
+    private volatile @Nullable RunningNode process;
 
     /** The last error that the current process has printed, or an empty text. */
     private volatile String lastError = "";
@@ -163,12 +163,10 @@ public final class NodeProcess implements NodeProcessControl {
         }
     }
 
+    /** Does not take the lock, so that another thread can stop the process meanwhile. */
     @Override
-    public void awaitEnd(Duration timeout) {
-        RunningNode current;
-        synchronized (this) { // only briefly, so that another thread can stop the process
-            current = process;
-        }
+    public void awaitExit(Duration timeout) {
+        RunningNode current = process;
         if (current != null) {
             boolean _ = current.awaitExit(timeout);
         }

@@ -81,5 +81,5 @@ public interface NodeProcessControl {
      * Waits until the process has ended, or the timeout is over. Does nothing if the process
      * belongs to a remote agent.
      */
-    default void awaitEnd(Duration timeout) {}
+    default void awaitExit(Duration timeout) {}
 }

@@ -132,7 +132,7 @@ public final class ProcessSupervisor implements AutoCloseable {
                 Thread.sleep(TICK_INTERVAL);
             }
             if (supervising) {
-                node.awaitEnd(SHUTDOWN_TIMEOUT);
+                node.awaitExit(SHUTDOWN_TIMEOUT);
                 node.stop();
                 removed.remove(node);
             }
