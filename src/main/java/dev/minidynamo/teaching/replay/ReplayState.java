@@ -104,8 +104,8 @@ final class ReplayState {
     }
 
     /**
-     * A node that leaves the ring becomes absent at once. The dashboard no longer observes it, so
-     * its last known state would never end.
+     * Sets the members of the ring. The state of a node that leaves is cleared, because the
+     * dashboard stops observing the node and may never learn that its process has ended.
      */
     void applyRing(Membership members) {
         for (NodeId node : nodes) {
