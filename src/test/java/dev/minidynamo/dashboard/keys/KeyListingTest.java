@@ -103,6 +103,30 @@ class KeyListingTest {
     }
 
     @Test
+    void aJoiningNodeMissesWhatTheFormerOwnerHasYetToMove() {
+        KeyFolderPage whole = folder(Map.of(SECOND, keys(10)));
+        Map<String, KeyFolderPage> pages =
+                Map.of(
+                        "n1",
+                        folder(Map.of(SECOND, keys(8))),
+                        "n2",
+                        whole,
+                        "n3",
+                        whole,
+                        "n4",
+                        folder(Map.of(SECOND, keys(3))));
+        CountContext joining = new CountContext(Set.of("n4"), Set.of(), 1_000);
+
+        Map<String, FolderLag> shares =
+                KeyListing.of(QUERY, pages, true, joining, "").total().shares();
+
+        assertThat(KeyShareCell.remark(shares.get("n1"))).isEqualTo("8 to move");
+        assertThat(KeyShareCell.remark(shares.get("n2"))).isEmpty();
+        assertThat(KeyShareCell.remark(shares.get("n4"))).isEqualTo("7 missing");
+        assertThat(shares.get("n4").percent()).isEqualTo("30 %");
+    }
+
+    @Test
     void theBarOfANodeThatIsBehindLeavesOutItsOldCopies() {
         assertThat(shareOf(new Tally(100, 5, 1, 1, 8, 20), true)).isEqualTo("60: 40 old");
         assertThat(shareOf(new Tally(90, 5, 2, 1, 8, 20), true)).isEqualTo("60: 40 to get");

@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Response;
 import com.microsoft.playwright.options.ColorScheme;
 
 import dev.minidynamo.system.support.Chromium;
@@ -221,14 +222,32 @@ class DemoIT {
 
         page.keyboard().press("Escape");
         seen(preview).hasCount(0);
-        page.locator("#add-node").click();
-        preview.getByText("Add n5").click();
+        patiently(this::addsN5);
         page.locator("[data-nav=keys]").click();
-        patiently(() ->
-                customers().filter(new Locator.FilterOptions().setHasText("missing")).count() > 0);
+        seen(customers()).hasCount(5);
         takePictures();
         eachNodeHasAbout(5, 60_000);
         assertThat(violations(page)).isEmpty();
+    }
+
+    /**
+     * Presses Add n5, and returns whether the node has joined. The dashboard refuses while a node
+     * is slow to answer, as it can be on a busy machine. Any other failure fails the test.
+     */
+    private boolean addsN5() {
+        Locator add = page.locator("#plan").getByText("Add n5");
+        if (add.count() == 0) {
+            page.locator("#add-node").click();
+        }
+        Response response =
+                page.waitForResponse(
+                        "**/control/nodes",
+                        new Page.WaitForResponseOptions().setTimeout(120_000),
+                        add::click);
+        assertThat(response.text())
+                .contains(
+                        response.ok() ? "n5 has joined the ring" : "only while all others are up");
+        return response.ok();
     }
 
     /** Returns what each node has of the imported folder. */
