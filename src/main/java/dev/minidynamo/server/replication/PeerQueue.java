@@ -269,6 +269,10 @@ final class PeerQueue {
     Reply queueFullReply() {
         return new Reply.Failed(
                 Failure.NOT_SENT,
-                "the queue to " + peer + " is full: " + queuedBytes + " bytes are waiting");
+                "the queue to "
+                        + peer
+                        + " is full, because "
+                        + peer
+                        + " or the link to it is slow or overloaded");
     }
 }

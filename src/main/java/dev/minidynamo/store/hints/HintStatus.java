@@ -23,7 +23,9 @@ public record HintStatus(
 
     /** Says why the {@link Target#overflowed} hints were refused, as the end of a sentence. */
     public String overflowReason() {
-        return off ? "hints are switched off" : "their space is full";
+        return off
+                ? "hints are switched off"
+                : "their space is full, or too many wait for the disk";
     }
 
     /** Whether the hints for a node are at their limit. */

@@ -43,7 +43,10 @@ public final class Replica {
                     Reason.STALE_MESSAGE, "the value is from before a removal of tombstones");
 
     static final Reply DISK_HANGS =
-            new Reply.Refused(Reason.OVERLOADED, "the disk does not answer");
+            new Reply.Refused(
+                    Reason.OVERLOADED,
+                    "values cannot be read in time, because the disk hangs or the processor is"
+                            + " overloaded");
 
     /** Bounds the memory for refusals to some hundred kilobytes. */
     private static final int MAX_REFUSED_WRITES = 1_000;

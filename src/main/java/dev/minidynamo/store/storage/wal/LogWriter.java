@@ -50,12 +50,12 @@ final class LogWriter {
     /**
      * The result of a batch.
      *
-     * @param refusal the reason why the whole batch was refused; null if it was written
+     * @param diskFull whether the whole batch was refused
      * @param written tasks that report the position of each record to its caller
      * @param newSegment the segment that was begun for this batch, or null
      */
     record Outcome(
-            @Nullable String refusal,
+            boolean diskFull,
             List<Runnable> written,
             LogPosition end,
             long syncNanos,
@@ -112,8 +112,7 @@ final class LogWriter {
             syncNanos = options.sync() instanceof SyncMode.Always ? sync() : 0;
         } catch (DiskFullException full) {
             cutPartialBatch();
-            String why = full.getMessage() == null ? "the disk is full" : full.getMessage();
-            return new Outcome(why, List.of(), end(), 0, newSegment, unsynced.newest());
+            return new Outcome(true, List.of(), end(), 0, newSegment, unsynced.newest());
         }
         if (options.sync() instanceof SyncMode.Interval) {
             unsynced.add(offset, records);
@@ -121,7 +120,7 @@ final class LogWriter {
         offset += records.limit();
         allocated = Math.max(allocated, offset);
         sequence += batch.size();
-        return new Outcome(null, written, end(), syncNanos, newSegment, unsynced.newest());
+        return new Outcome(false, written, end(), syncNanos, newSegment, unsynced.newest());
     }
 
     private void prepareWrite(List<QueuedRecord> batch) throws IOException {

@@ -31,6 +31,8 @@ import java.util.function.Supplier;
  */
 public final class SegmentedLog {
 
+    private static final String DISK_FULL = "the disk is full";
+
     /**
      * The pause before a sync that a full disk has refused is tried again. A full disk seldom has
      * room again sooner.
@@ -146,7 +148,7 @@ public final class SegmentedLog {
                 "a record has 1 byte to 8 MiB");
         RuntimeAssertions.check(afterClose == null, "nothing is appended to a closed log");
         if (reserve.isShort() && !urgent) {
-            environment.scheduler().execute(() -> refused.because(true, "the disk is full"));
+            environment.scheduler().execute(() -> refused.because(true, DISK_FULL));
         } else if (queue.offer(new QueuedRecord(payload, urgent, written, refused))) {
             writeSoon();
         } else {
@@ -384,7 +386,7 @@ public final class SegmentedLog {
         if (newSegment != null) {
             runAfterSync(); // A rotation syncs too, and may leave nothing for the next sync.
         }
-        if (outcome.refusal() == null) {
+        if (!outcome.diskFull()) {
             batches += batch.isEmpty() ? 0 : 1;
             appended += batch.size();
             if (options.sync() instanceof SyncMode.Always) {
@@ -392,7 +394,7 @@ public final class SegmentedLog {
             }
             outcome.written().forEach(Runnable::run);
         } else {
-            refuse(batch, outcome.refusal(), !rotated.isEmpty());
+            refuse(batch, !rotated.isEmpty());
         }
         rotated.forEach(Runnable::run);
         busy = false;
@@ -400,7 +402,7 @@ public final class SegmentedLog {
     }
 
     /** Refuses records on a full disk. Rotations are urgent, because compaction begins with one. */
-    private void refuse(List<QueuedRecord> batch, String reason, boolean rotation) {
+    private void refuse(List<QueuedRecord> batch, boolean rotation) {
         List<QueuedRecord> waiting = queue.drainWith(batch);
         boolean retry =
                 reserve.onDiskFull(
@@ -409,7 +411,7 @@ public final class SegmentedLog {
             if (record.urgent() && retry) {
                 queue.add(record);
             } else {
-                record.refused().because(true, reason);
+                record.refused().because(true, DISK_FULL);
             }
         }
     }
