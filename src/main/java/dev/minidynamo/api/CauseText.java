@@ -19,6 +19,9 @@ import java.util.List;
  */
 public final class CauseText {
 
+    private static final String NOTHING_STORED = " Nothing was stored.";
+    private static final long MIB = 1 << 20;
+
     private CauseText() {}
 
     /** Returns what has decided a write and, if it has failed, whether it may still take effect. */
@@ -29,6 +32,16 @@ public final class CauseText {
     /** Returns what has decided a read and, if it has no single value, why not. */
     public static String of(ReadOutcome read, NodeId coordinator) {
         return of(read.cause(), coordinator) + findingOf(read);
+    }
+
+    /** Returns why a write or a batch was not begun. */
+    public static String ofUnsentWrite(DecidingCause cause, NodeId coordinator) {
+        return of(cause, coordinator) + NOTHING_STORED;
+    }
+
+    /** Returns why the client does not learn the outcome of a write or a batch that was begun. */
+    public static String ofInterruptedWrite(DecidingCause cause, NodeId coordinator) {
+        return of(cause, coordinator) + " The request may have taken effect, or may do so later.";
     }
 
     /** Returns one or more complete sentences. */
@@ -65,7 +78,28 @@ public final class CauseText {
                     "The list has to read the key " + key + ". " + of(ofRead, coordinator);
             case DecidingCause.Starting(var obstacle) ->
                     coordinator + " cannot serve the request yet: " + obstacle.sentence();
+            case DecidingCause.AtLimit atLimit ->
+                    coordinator + " is overloaded: " + limitReached(atLimit) + ".";
             case DecidingCause.Plain plain -> of(plain, coordinator);
+        };
+    }
+
+    private static String limitReached(DecidingCause.AtLimit cause) {
+        long max = cause.max();
+        String fillMemory = " fill the " + (max + MIB - 1) / MIB + " MiB that it has for them";
+        return switch (cause.limit()) {
+            case REQUESTS -> "it is at its limit of " + max + " unfinished reads and writes";
+            case SHORT_LISTS -> "it is at its limit of " + max + " unfinished short lists";
+            case QUEUE_LENGTH ->
+                    "it is at its limit of " + max + " batches and long lists in its queue";
+            case QUEUE_MILLIS ->
+                    "the request has waited more than "
+                            + max / 1_000
+                            + " s behind other batches and long lists";
+            case WAITING_CLIENTS ->
+                    "it is at its limit of " + max + " clients that wait for a change";
+            case BODY_BYTES -> "the bodies of unfinished requests" + fillMemory;
+            case RESPONSE_BYTES -> "responses that clients have not received yet" + fillMemory;
         };
     }
 
@@ -73,6 +107,10 @@ public final class CauseText {
         return switch (cause) {
             case OVERLOADED ->
                     coordinator + " is overloaded: its unfinished requests hold too many bytes.";
+            case STOPPING -> coordinator + " is stopping, and has not begun the request.";
+            case STOPPED -> coordinator + " has stopped in the middle of the request.";
+            case CLIENT_GONE ->
+                    "The client closed its connection while " + coordinator + " stood still.";
             case TIMED_OUT_UNSENT ->
                     "The request timed out before " + coordinator + " could send the write.";
             case NO_VERSION_YET ->
@@ -129,7 +167,7 @@ public final class CauseText {
             case WriteOutcome.Written _ -> supersededAt(write.replicas());
             case WriteOutcome.Rejected _ when !write.rounds().steps().isEmpty() ->
                     " The write has not taken effect, and never will.";
-            case WriteOutcome.Rejected _, WriteOutcome.Conflict _ -> " Nothing was stored.";
+            case WriteOutcome.Rejected _, WriteOutcome.Conflict _ -> NOTHING_STORED;
             case WriteOutcome.ConditionFailed _ -> " Nothing was changed.";
             case WriteOutcome.Unsettled _ ->
                     " The write may have taken effect, or may do so later.";

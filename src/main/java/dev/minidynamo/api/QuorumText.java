@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The part of {@link CauseText} for a count of nodes. It says which quorum applied, which nodes
@@ -20,6 +21,7 @@ final class QuorumText {
     private final Quorum quorum;
     private final NodeId coordinator;
     private final List<NodeId> counted;
+    private final Map<NodeId, Exclusion> excluded = new TreeMap<>();
     private final boolean reached;
 
     QuorumText(Quorum quorum, NodeId coordinator) {
@@ -27,6 +29,11 @@ final class QuorumText {
         this.coordinator = coordinator;
         this.counted = quorum.counted().stream().sorted().toList();
         this.reached = quorum.state() == Quorum.State.REACHED;
+        for (Vote vote : quorum.votes()) {
+            if (vote.exclusion() != null) {
+                excluded.put(vote.node(), vote.exclusion());
+            }
+        }
     }
 
     String text() {
@@ -39,7 +46,7 @@ final class QuorumText {
         }
         exclusions()
                 .forEach((exclusion, nodes) ->
-                        sentences.add(whyExcluded(exclusion, nodes) + hint(exclusion, nodes)));
+                        sentences.add(whyExcluded(exclusion, nodes) + hints(exclusion, nodes)));
         return String.join(". ", sentences) + ".";
     }
 
@@ -49,7 +56,8 @@ final class QuorumText {
         String nodes = counted.isEmpty() ? "No node" : NodeId.list(counted);
         String have = counted.size() > 1 ? " have" : " has";
         return switch (quorum.stage()) {
-            case WRITE, WRITE_BACK, AGREEMENT_STORE -> nodes + have + " stored it" + setting();
+            case WRITE, WRITE_BACK, AGREEMENT_STORE, EARLIER_COMMIT ->
+                    nodes + have + " stored it" + setting();
             case COMMIT ->
                     "The owners have agreed on the write, and "
                             + nodes
@@ -88,6 +96,10 @@ final class QuorumText {
                     case AGREEMENT_READ -> "A conditional write has to read from " + owners;
                     case AGREEMENT_STORE -> "A conditional write needs the agreement of " + owners;
                     case COMMIT -> "The write was agreed, and has to be stored on " + owners;
+                    case EARLIER_COMMIT ->
+                            "A conditional write first has to finish an earlier one, and store it"
+                                    + " on "
+                                    + owners;
                     case LIST -> "For some keys, the list needs " + owners;
                 };
         return need + setting();
@@ -98,7 +110,13 @@ final class QuorumText {
         String name =
                 switch (quorum.stage()) {
                     case READ, LIST -> "R=";
-                    case WRITE, WRITE_BACK, READ_OF_NOTHING, AGREEMENT_STORE, COMMIT -> "W=";
+                    case WRITE,
+                            WRITE_BACK,
+                            READ_OF_NOTHING,
+                            AGREEMENT_STORE,
+                            COMMIT,
+                            EARLIER_COMMIT ->
+                            "W=";
                     case VERSIONS -> "N-W+1=";
                     case AGREEMENT_READ -> "a quorum of ";
                 };
@@ -115,9 +133,11 @@ final class QuorumText {
         if (othersHaveAnswered || quorum.stage() == Stage.LIST) {
             return nodes + (counted.size() > 1 ? " count" : " counts");
         }
-        return nodes
-                + (counted.size() > 1 ? " have" : " has")
-                + (quorum.stage().stores() ? " confirmed it" : " answered");
+        String have = counted.size() > 1 ? " have" : " has";
+        if (quorum.stage() == Stage.AGREEMENT_STORE) {
+            return nodes + have + " agreed";
+        }
+        return nodes + have + (quorum.stage().stores() ? " confirmed it" : " answered");
     }
 
     private String reach() {
@@ -134,14 +154,9 @@ final class QuorumText {
 
     /** Groups the nodes that do not count by their reason, in the order of their names. */
     private Map<Exclusion, List<NodeId>> exclusions() {
-        List<Vote> votes = new ArrayList<>(quorum.votes());
-        votes.sort((a, b) -> a.node().compareTo(b.node()));
         Map<Exclusion, List<NodeId>> groups = new LinkedHashMap<>();
-        for (Vote vote : votes) {
-            if (vote.exclusion() != null) {
-                groups.computeIfAbsent(vote.exclusion(), _ -> new ArrayList<>()).add(vote.node());
-            }
-        }
+        excluded.forEach((node, exclusion) ->
+                groups.computeIfAbsent(exclusion.withoutHint(), _ -> new ArrayList<>()).add(node));
         return groups;
     }
 
@@ -160,6 +175,8 @@ final class QuorumText {
             case BROKEN -> "The connection to " + nodes + " has failed";
             case CATCHING_UP -> nodes + (one ? " is" : " are") + " still catching up";
             case FULL -> has + " no room: " + exclusion.detail();
+            case TOO_MANY_LARGE_READS ->
+                    nodes + (one ? " is" : " are") + " overloaded by other reads of large values";
             case REFUSED -> has + " refused: " + exclusion.detail();
             case FALLBACK -> fallback + doesNotCount;
             case NO_HINT -> fallback + doesNotCount + " without a hint of the key";
@@ -182,26 +199,41 @@ final class QuorumText {
         return "within " + (millis % 1_000 == 0 ? millis / 1_000 + " s" : millis + " ms");
     }
 
-    /** Returns a further sentence if these nodes get the write through a hint. */
-    private String hint(Exclusion exclusion, List<NodeId> group) {
-        NodeId holder = exclusion.hintHolder();
-        if (holder == null) {
-            return "";
-        }
-        boolean one = group.size() == 1;
-        boolean sameSubject =
-                exclusion.reason() == Exclusion.Reason.UNREACHABLE && holder.equals(coordinator);
+    /** Returns further sentences for those nodes of a group that get the write through a hint. */
+    private String hints(Exclusion reason, List<NodeId> group) {
+        Map<NodeId, List<NodeId>> byHolder = new TreeMap<>();
+        excluded.forEach((node, exclusion) -> {
+            if (group.contains(node) && exclusion.hintHolder() != null) {
+                byHolder.computeIfAbsent(exclusion.hintHolder(), _ -> new ArrayList<>()).add(node);
+            }
+        });
+        StringBuilder text = new StringBuilder();
+        byHolder.forEach((holder, targets) -> {
+            boolean sameSubject =
+                    reason.reason() == Exclusion.Reason.UNREACHABLE
+                            && holder.equals(coordinator)
+                            && targets.equals(group);
+            text.append(hint(holder, targets, sameSubject));
+        });
+        return text.toString();
+    }
+
+    /**
+     * @param sameSubject whether the text can continue "n1 cannot reach n2"
+     */
+    private String hint(NodeId holder, List<NodeId> targets, boolean sameSubject) {
+        boolean one = targets.size() == 1;
         String keeps =
                 (sameSubject ? ", and" : ". " + holder)
                         + (one ? " keeps a hint for " : " keeps hints for ")
-                        + (sameSubject ? (one ? "it" : "them") : NodeId.list(group));
+                        + (sameSubject ? (one ? "it" : "them") : NodeId.list(targets));
         if (reached) {
             return keeps;
         }
         String why =
                 quorum.owners().isEmpty()
                         ? "Only a hint that a fallback keeps as its one copy counts toward W"
-                        : "In strict mode, a hint does not count";
+                        : "Only owners count, and hints do not";
         if (quorum.owners().isEmpty() && counted.contains(holder)) {
             why = "A hint on the same disk as the copy of " + holder + " does not count";
         }

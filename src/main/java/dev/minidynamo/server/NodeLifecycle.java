@@ -1,6 +1,7 @@
 package dev.minidynamo.server;
 
 import dev.minidynamo.server.http.EventLoopCaller;
+import dev.minidynamo.server.kv.Rejections;
 import dev.minidynamo.server.log.OutageLog;
 import dev.minidynamo.server.replication.HttpTransport;
 import dev.minidynamo.server.runtime.EventLoop;
@@ -38,6 +39,7 @@ public class NodeLifecycle implements SmartLifecycle {
     private final EventLoopCaller loopCaller;
     private final HttpTransport transport;
     private final LinkFaults linkFaults;
+    private final Rejections rejections;
     private final ServerProcess process;
     private Scheduler.Timer outageLogTimer = () -> {};
     private Membership lastRing;
@@ -48,12 +50,14 @@ public class NodeLifecycle implements SmartLifecycle {
             EventLoop loop,
             HttpTransport transport,
             LinkFaults linkFaults,
+            Rejections rejections,
             ServerProcess process) {
         this.node = node;
         this.lastRing = node.ring().members();
         this.loopCaller = new EventLoopCaller(loop, Long.MAX_VALUE);
         this.transport = transport;
         this.linkFaults = linkFaults;
+        this.rejections = rejections;
         this.process = process;
     }
 
@@ -76,7 +80,7 @@ public class NodeLifecycle implements SmartLifecycle {
                     node.gossip().secondProcessAdvisor().onAdvice(advice -> LOG.warn("{}", advice));
                     node.onSetAside(notice -> LOG.warn("{}", notice));
                     node.start();
-                    outageLogTimer = OutageLog.start(node);
+                    outageLogTimer = OutageLog.start(node, rejections::overloadCount);
                     transport.warmUp(WARM_UP_MILLIS, () -> ready.accept(true));
                 });
         running = true;

@@ -4,6 +4,7 @@ import dev.minidynamo.server.gate.NodeRequestGate;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.http.ShutdownDrain;
 import dev.minidynamo.server.kv.KeyService;
+import dev.minidynamo.server.kv.Rejections;
 import dev.minidynamo.server.loop.ConnectionLimiter;
 import dev.minidynamo.server.loop.EventLoopConnector;
 import dev.minidynamo.server.runtime.EventLoop;
@@ -63,12 +64,14 @@ class WebServerConfiguration {
             ApiOptions options,
             LocalNodeRingView ringView,
             KeyService keyService,
+            Rejections rejections,
             Environment environment,
             MultipartProperties multipart) {
         return new NodeRequestGate(
                 options,
                 ringView,
                 keyService,
+                rejections,
                 ActuatorPaths.of(environment),
                 multipart.getMaxRequestSize().toBytes());
     }

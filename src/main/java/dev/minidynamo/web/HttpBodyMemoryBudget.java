@@ -20,6 +20,10 @@ public final class HttpBodyMemoryBudget {
         this.uncountedBytes = uncountedBytes;
     }
 
+    public long maxBytes() {
+        return maxBytes;
+    }
+
     /** Returns an empty reservation for one body. */
     public Reservation newReservation() {
         return new Reservation();

@@ -10,6 +10,7 @@ import dev.minidynamo.server.http.ShutdownDrain;
 import dev.minidynamo.server.kv.KeyController;
 import dev.minidynamo.server.kv.KeyRequestShutdown;
 import dev.minidynamo.server.kv.KeyService;
+import dev.minidynamo.server.kv.Rejections;
 import dev.minidynamo.server.replication.HttpTransport;
 import dev.minidynamo.server.replication.ReplicationController;
 import dev.minidynamo.server.runtime.EventLoop;
@@ -118,6 +119,7 @@ public final class TestNode implements AutoCloseable {
         ShutdownDrain.class,
         KeyController.class,
         KeyService.class,
+        Rejections.class,
         KeyRequestShutdown.class,
         ReplicationController.class,
         HealthController.class,

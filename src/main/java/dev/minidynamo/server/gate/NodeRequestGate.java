@@ -1,13 +1,15 @@
 package dev.minidynamo.server.gate;
 
 import dev.minidynamo.api.KeyLimits;
-import dev.minidynamo.api.RequestOutcome;
 import dev.minidynamo.api.ServerHeader;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.kv.KeyService;
+import dev.minidynamo.server.kv.Rejections;
 import dev.minidynamo.server.loop.BufferingServletResponse;
 import dev.minidynamo.server.loop.ConnectionLimiter;
 import dev.minidynamo.server.loop.EventLoopConnector;
+import dev.minidynamo.store.coordinator.operation.DecidingCause;
+import dev.minidynamo.store.coordinator.operation.DecidingCause.AtLimit;
 import dev.minidynamo.web.ApiOptions;
 import dev.minidynamo.web.HttpBodyMemoryBudget;
 import dev.minidynamo.web.KeyRoute;
@@ -83,6 +85,7 @@ public final class NodeRequestGate extends RequestGate {
     private final NodeAccessCheck accessCheck;
     private final List<String> origins;
     private final KeyService keyService;
+    private final Rejections rejections;
     private final ActuatorPaths actuatorPaths;
     private final Map<NodeRoute, RouteLimits> limits = new EnumMap<>(NodeRoute.class);
     private final RouteLimits uploadLimits;
@@ -96,11 +99,13 @@ public final class NodeRequestGate extends RequestGate {
             ApiOptions options,
             LocalNodeRingView ringView,
             KeyService keyService,
+            Rejections rejections,
             ActuatorPaths actuatorPaths,
             long maxUploadBytes) {
         this.accessCheck = new NodeAccessCheck(options.access(), ringView);
         this.origins = options.access().origins();
         this.keyService = keyService;
+        this.rejections = rejections;
         this.actuatorPaths = actuatorPaths;
         for (NodeRoute route : NodeRoute.values()) {
             limits.put(route, RouteLimits.of(route, options));
@@ -164,14 +169,15 @@ public final class NodeRequestGate extends RequestGate {
                 accessCheck.check(route, Request.unWrap(request), head);
                 checkHeaders(request);
             } catch (ProblemException problem) {
-                refuse(problem);
+                RequestGate.refuse(problem, request, response, callback);
                 return;
             }
-            if (route == NodeRoute.KEYS && keyService.isOverloaded()) {
-                refuse(overloaded());
+            AtLimit reached = route == NodeRoute.KEYS ? keyService.reachedLimit() : null;
+            if (reached != null) {
+                RequestGate.refuse(overloaded(reached), request, response, callback);
             } else {
                 new RequestBodyReader(
-                                request, head, routeLimits.body(), this::dispatch, this::refuse)
+                                request, head, routeLimits.body(), this::dispatch, this::refuseBody)
                         .run();
             }
         }
@@ -190,7 +196,11 @@ public final class NodeRequestGate extends RequestGate {
         private void dispatch(BufferedRequest buffered) {
             if (isAbandonedWrite()) {
                 buffered.release();
-                RequestGate.refuse(abandoned(), request, response, callback);
+                RequestGate.refuse(
+                        rejections.rejected(DecidingCause.Plain.CLIENT_GONE, head),
+                        request,
+                        response,
+                        callback);
                 return;
             }
             if (waits) {
@@ -213,13 +223,6 @@ public final class NodeRequestGate extends RequestGate {
                     && !HttpMethod.GET.is(request.getMethod())
                     && !HttpMethod.HEAD.is(request.getMethod())
                     && EventLoopConnector.isAbandoned(request);
-        }
-
-        private static ProblemException abandoned() {
-            return ProblemException.retryLater(
-                            "the client closed its connection while this node stood still; nothing"
-                                    + " was stored")
-                    .with("outcome", RequestOutcome.REJECTED.word());
         }
 
         private void callServlets(BufferedRequest buffered) {
@@ -256,20 +259,28 @@ public final class NodeRequestGate extends RequestGate {
             } else {
                 response.reset();
                 addHeaders();
-                (keyBatch ? resultsLost() : overloaded()).toResponse().send(response, callback);
+                responseLost().toResponse().send(response, callback);
             }
         }
 
-        private static ProblemException resultsLost() {
-            return ProblemException.retryLater(
-                            "the answers to other requests use all memory, so the results of this"
-                                    + " batch are lost; its lines may have been carried out")
-                    .with("outcome", RequestOutcome.INDETERMINATE.word());
+        private ProblemException responseLost() {
+            AtLimit full =
+                    new AtLimit(
+                            AtLimit.Limit.RESPONSE_BYTES, routeLimits.responseBudget().maxBytes());
+            return route == NodeRoute.KEYS && !head.reads()
+                    ? rejections.interrupted(full, /* writes= */ true)
+                    : overloaded(full);
         }
 
-        private void refuse(ProblemException problem) {
-            ProblemException refusal = problem.status() == 503 ? overloaded() : problem;
-            if (keyBatch && problem.status() == 413) {
+        private void refuseBody(ProblemException problem) {
+            ProblemException refusal = problem;
+            if (problem.status() == 503) {
+                refusal =
+                        overloaded(
+                                new AtLimit(
+                                        AtLimit.Limit.BODY_BYTES,
+                                        routeLimits.body().budget().maxBytes()));
+            } else if (keyBatch && problem.status() == 413) {
                 refusal =
                         new ProblemException(
                                 413,
@@ -281,9 +292,9 @@ public final class NodeRequestGate extends RequestGate {
             RequestGate.refuse(refusal, request, response, callback);
         }
 
-        private ProblemException overloaded() {
+        private ProblemException overloaded(AtLimit cause) {
             return route == NodeRoute.KEYS
-                    ? keyService.overloaded(head)
+                    ? rejections.rejected(cause, head)
                     : ProblemException.retryLater(
                             "the bodies of other requests or responses use all memory");
         }

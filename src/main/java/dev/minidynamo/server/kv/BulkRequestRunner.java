@@ -1,6 +1,8 @@
 package dev.minidynamo.server.kv;
 
 import dev.minidynamo.api.KeyLimits;
+import dev.minidynamo.store.coordinator.operation.DecidingCause;
+import dev.minidynamo.store.coordinator.operation.DecidingCause.AtLimit;
 import dev.minidynamo.web.BufferedResponse;
 import dev.minidynamo.web.ProblemException;
 
@@ -15,6 +17,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -37,6 +40,11 @@ final class BulkRequestRunner {
     private static final int MAX_THREADS = 4;
 
     private static final int MAX_WAITING = 256;
+
+    private static final AtLimit QUEUE_FULL = new AtLimit(AtLimit.Limit.QUEUE_LENGTH, MAX_WAITING);
+
+    private static final AtLimit WAITED_TOO_LONG =
+            new AtLimit(AtLimit.Limit.QUEUE_MILLIS, KeyLimits.MAX_QUEUE_MILLIS);
 
     private static final Logger LOG = LoggerFactory.getLogger(BulkRequestRunner.class);
 
@@ -63,23 +71,26 @@ final class BulkRequestRunner {
      * ProblemException}. The request is rejected if no thread becomes free in time, or if the node
      * stops first.
      *
-     * @param quorum the R or W of the request, which a rejection names
+     * @param rejection creates the error for a request that is rejected
      */
-    CompletableFuture<BufferedResponse> run(Supplier<BufferedResponse> request, int quorum) {
+    CompletableFuture<BufferedResponse> run(
+            Supplier<BufferedResponse> request,
+            Function<DecidingCause, ProblemException> rejection) {
         long arrivedNanos = System.nanoTime();
         Supplier<BufferedResponse> inTime =
                 () -> {
                     long waitedMillis =
                             TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - arrivedNanos);
                     return stopping || waitedMillis > KeyLimits.MAX_QUEUE_MILLIS
-                            ? rejection(quorum)
+                            ? rejection.apply(unlessStopping(WAITED_TOO_LONG)).toResponse()
                             : request.get();
                 };
         try {
             return CompletableFuture.supplyAsync(inTime, threads)
                     .exceptionally(BulkRequestRunner::toResponse);
         } catch (RejectedExecutionException fullOrStopping) {
-            return CompletableFuture.completedFuture(rejection(quorum));
+            return CompletableFuture.completedFuture(
+                    rejection.apply(unlessStopping(QUEUE_FULL)).toResponse());
         }
     }
 
@@ -92,9 +103,8 @@ final class BulkRequestRunner {
         waiting.forEach(Runnable::run);
     }
 
-    private BufferedResponse rejection(int quorum) {
-        return (stopping ? Rejections.stopping(quorum) : Rejections.overloaded(quorum))
-                .toResponse();
+    private DecidingCause unlessStopping(AtLimit overload) {
+        return stopping ? DecidingCause.Plain.STOPPING : overload;
     }
 
     private static BufferedResponse toResponse(Throwable failure) {

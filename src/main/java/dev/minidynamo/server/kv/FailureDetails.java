@@ -2,6 +2,7 @@ package dev.minidynamo.server.kv;
 
 import dev.minidynamo.api.CauseText;
 import dev.minidynamo.store.coordinator.operation.DecidingCause;
+import dev.minidynamo.store.coordinator.operation.DecidingCause.AtLimit;
 import dev.minidynamo.store.coordinator.operation.Exclusion;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswer;
@@ -27,6 +28,8 @@ record FailureDetails(String why, String advice) {
     private static final String CHECK_NODES =
             "If the error persists, check the nodes with \"mini-dynamo status\".";
 
+    private static final String RETRY_SOON = "Retry in a second, or at another node.";
+
     private static final String REPEAT_CONDITION =
             "Retry with the same condition. If the retry gets 412, read the key to see whether it"
                     + " has your value.";
@@ -48,6 +51,16 @@ record FailureDetails(String why, String advice) {
         return new FailureDetails(CauseText.of(cause, coordinator), advice(cause, List.of()));
     }
 
+    static FailureDetails ofUnsentWrite(DecidingCause cause, NodeId coordinator) {
+        return new FailureDetails(
+                CauseText.ofUnsentWrite(cause, coordinator), advice(cause, List.of()));
+    }
+
+    static FailureDetails ofInterruptedWrite(DecidingCause cause, NodeId coordinator) {
+        return new FailureDetails(
+                CauseText.ofInterruptedWrite(cause, coordinator), advice(cause, List.of()));
+    }
+
     static FailureDetails of(ReadOutcome.Unavailable read, NodeId coordinator) {
         return new FailureDetails(
                 CauseText.of(read, coordinator), advice(read.cause(), read.replicas()));
@@ -63,7 +76,7 @@ record FailureDetails(String why, String advice) {
                             advice(write.cause(), write.replicas());
                     case WriteOutcome.Unsettled _ -> REPEAT_CONDITION;
                     case WriteOutcome.Indeterminate failed -> howToRetry(failed.repeatWith());
-                    case WriteOutcome.DiskFull failed -> howToMakeRoom(failed);
+                    case WriteOutcome.DiskFull failed -> afterFullNodes(failed);
                 };
         return new FailureDetails(CauseText.of(write, coordinator), advice);
     }
@@ -80,7 +93,7 @@ record FailureDetails(String why, String advice) {
         return why + "; send this line again in another batch";
     }
 
-    /** Returns the advice for an operation that has changed nothing. */
+    /** Returns the advice that depends only on the cause. */
     private static String advice(DecidingCause cause, List<ReplicaAnswer> replicas) {
         return switch (cause) {
             case DecidingCause.ConditionFalse failed ->
@@ -92,12 +105,20 @@ record FailureDetails(String why, String advice) {
             case DecidingCause.NotStrict notStrict -> howToAllowCondition(notStrict.reason());
             case DecidingCause.Starting _ -> "";
             case DecidingCause.OfKey ofKey -> advice(ofKey.cause(), replicas);
+            case AtLimit full when full.limit() == AtLimit.Limit.WAITING_CLIENTS ->
+                    "Ask another node, or leave out wait.";
+            case AtLimit _ -> RETRY_SOON;
+            case DecidingCause.Plain.OVERLOADED -> RETRY_SOON;
+            case DecidingCause.Plain.STOPPING, DecidingCause.Plain.STOPPED ->
+                    "Retry at another node.";
             case DecidingCause.Plain.CONTENDED ->
                     "Retry after a short pause, or with a longer timeout.";
             case DecidingCause.Quorum _ when anyRefused(replicas, Reply.Reason.CLOCK_AHEAD) ->
                     "Synchronise the clocks of the nodes, and then retry.";
             case DecidingCause.Quorum _ when hasLastingRefusal(replicas) -> CHECK_NODES;
-            case DecidingCause.Quorum quorum when isAnyCatchingUp(quorum) ->
+            case DecidingCause.Quorum quorum when excludes(quorum, Exclusion.Reason.FULL) ->
+                    "Retry when there is room again.";
+            case DecidingCause.Quorum quorum when excludes(quorum, Exclusion.Reason.CATCHING_UP) ->
                     "Retry later. " + CHECK_NODES;
             default -> "Retry, if possible at another node. " + CHECK_NODES;
         };
@@ -115,14 +136,13 @@ record FailureDetails(String why, String advice) {
     }
 
     /**
-     * Advises the client how to free disk space. A conditional delete needs space itself, so it
-     * cannot be used for that.
+     * The cause already says how each full node can get room. A conditional delete needs space
+     * itself, so it cannot be used for that.
      */
-    private static String howToMakeRoom(WriteOutcome.DiskFull write) {
-        boolean conditional = !write.rounds().steps().isEmpty();
-        return (conditional ? "Delete keys without a condition" : "Delete keys")
-                + ", or give the full nodes more disk space or heap. "
-                + (conditional ? REPEAT_CONDITION : howToRetry(write.repeatWith()));
+    private static String afterFullNodes(WriteOutcome.DiskFull write) {
+        return write.rounds().steps().isEmpty()
+                ? howToRetry(write.repeatWith())
+                : "If you delete keys to make room, do so without a condition. " + REPEAT_CONDITION;
     }
 
     /** If the key keeps siblings, a retry without the context could add the value a second time. */
@@ -142,9 +162,8 @@ record FailureDetails(String why, String advice) {
                 .anyMatch(node -> node.refusal() != null && node.refusal().isLastingRefusal());
     }
 
-    private static boolean isAnyCatchingUp(DecidingCause.Quorum quorum) {
+    private static boolean excludes(DecidingCause.Quorum quorum, Exclusion.Reason reason) {
         return quorum.votes().stream()
-                .anyMatch(vote ->
-                        Exclusion.of(Exclusion.Reason.CATCHING_UP).equals(vote.exclusion()));
+                .anyMatch(vote -> vote.exclusion() != null && vote.exclusion().reason() == reason);
     }
 }

@@ -1,5 +1,6 @@
 package dev.minidynamo.server.kv;
 
+import dev.minidynamo.store.coordinator.operation.DecidingCause.AtLimit;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.extensions.lists.ListOutcome;
@@ -17,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -38,8 +38,8 @@ final class WaitingRequests {
     private final WaitingReads waiting;
     private final Scheduler loop;
     private final KeyResponses responses;
-    private final int maxWaiting;
-    private final Semaphore places;
+    private final Rejections rejections;
+    private final RequestPermits places;
 
     /**
      * The answers that were built for the latest outcome, the oldest first. The key is the result
@@ -51,12 +51,17 @@ final class WaitingRequests {
     /** The outcome that {@link #recentAnswers} belong to. */
     private @Nullable Object recentOutcome;
 
-    WaitingRequests(WaitingReads waiting, Scheduler loop, KeyResponses responses, int maxWaiting) {
+    WaitingRequests(
+            WaitingReads waiting,
+            Scheduler loop,
+            KeyResponses responses,
+            Rejections rejections,
+            int maxWaiting) {
         this.waiting = waiting;
         this.loop = loop;
         this.responses = responses;
-        this.maxWaiting = maxWaiting;
-        this.places = new Semaphore(maxWaiting);
+        this.rejections = rejections;
+        this.places = new RequestPermits(AtLimit.Limit.WAITING_CLIENTS, maxWaiting);
     }
 
     CompletableFuture<BufferedResponse> get(KeyRequest request) {
@@ -116,15 +121,14 @@ final class WaitingRequests {
             Predicate<T> knownByDate,
             Consumer<WaitingClient<T>> operation,
             Function<T, BufferedResponse> toResponse) {
-        if (!places.tryAcquire()) {
-            String why =
-                    "%d clients wait at this node already; ask another node, or leave out wait"
-                            .formatted(maxWaiting);
+        if (!places.free().tryAcquire()) {
             return CompletableFuture.completedFuture(
-                    ProblemException.rejected(why, options.quorum()).toResponse());
+                    rejections
+                            .rejected(places.atLimit(), /* writes= */ false, options.quorum())
+                            .toResponse());
         }
         CompletableFuture<BufferedResponse> result = new CompletableFuture<>();
-        var _ = result.whenComplete((_, _) -> places.release());
+        var _ = result.whenComplete((_, _) -> places.free().release());
         Consumer<Runnable> attempt =
                 task -> {
                     if (!loop.attempt(task)) {

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 
 /**
  * Logs the story of an outage: which peers were away, what became of their hints, what this node
@@ -63,13 +64,19 @@ public final class OutageLog {
     /**
      * Logs what the node has found on its disk, and then its outages until the timer is cancelled.
      * Must be called on the event loop.
+     *
+     * @param overloads gives the number of requests that have failed at one of the node's limits
      */
-    public static Scheduler.Timer start(Node node) {
+    public static Scheduler.Timer start(Node node, LongSupplier overloads) {
         OutageLog outages = new OutageLog((level, line) -> LOG.atLevel(level).log("{}", line));
         Clock clock = node.environment().clock();
         StoreStatus store = node.store().status();
         outages.logReplay(store.start(), store.liveKeys(), clock.monotonicMillis());
-        Runnable check = () -> outages.check(OutageSample.of(node), clock.monotonicMillis());
+        Runnable check =
+                () ->
+                        outages.check(
+                                OutageSample.of(node, overloads.getAsLong()),
+                                clock.monotonicMillis());
         check.run();
         return node.environment().scheduler().every(PERIOD_MILLIS, check);
     }

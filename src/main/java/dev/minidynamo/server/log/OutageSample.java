@@ -93,11 +93,14 @@ record OutageSample(
                 .sum();
     }
 
-    static OutageSample of(Node node) {
+    static OutageSample of(Node node, long overloads) {
         NodeStatus status = node.status();
         AntiEntropyStatus repair = status.antiEntropy();
         boolean catchingUp = !status.synchronised() || repair.partitionsToSynchronise() > 0;
         List<Counter> counters = new ArrayList<>(ofRequests(status.coordinator().modes()));
+        counters.add(
+                Counter.ofFailures(
+                        "Requests that were refused because this node is overloaded", overloads));
         status.hints()
                 .targets()
                 .forEach(target ->

@@ -121,7 +121,9 @@ final class Get {
     }
 
     private void reject(DecidingCause cause) {
-        answer(new ReadOutcome.Unavailable(cause, readRound.answered(), quorums.r(), report()));
+        int answered = writeRound == null ? readRound.answered() : writeRound.filled();
+        int needed = cause instanceof DecidingCause.Quorum missed ? missed.needed() : quorums.r();
+        answer(new ReadOutcome.Unavailable(cause, answered, needed, report()));
     }
 
     private void answer(ReadOutcome outcome) {

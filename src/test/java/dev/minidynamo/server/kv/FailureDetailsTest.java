@@ -9,6 +9,7 @@ import dev.minidynamo.store.coordinator.operation.ReplicaAnswer;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport.Round;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport.Step;
+import dev.minidynamo.store.coordinator.operation.Vote;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.NodeId;
@@ -38,7 +39,23 @@ class FailureDetailsTest {
     @Test
     void fullNodesNeedDeletesWithoutACondition() {
         assertThat(detail(new WriteOutcome.DiskFull(missed(CONDITIONAL), 0, 2, null, CONDITIONAL)))
-                .contains("Delete keys without a condition", "Retry with the same condition");
+                .contains("do so without a condition", "Retry with the same condition");
+    }
+
+    @Test
+    void aReadThatNeedsRoomIsNotSentToAnotherNode() {
+        Exclusion full = Exclusion.ofFailure(new Reply.Refused(Reply.Reason.DISK_FULL, "full"));
+        DecidingCause cause =
+                new DecidingCause.Quorum(
+                        DecidingCause.Stage.WRITE_BACK,
+                        DecidingCause.Quorum.State.MISSED,
+                        1,
+                        List.of(new Vote(N4, null, full)),
+                        List.of(N4),
+                        1_000);
+
+        assertThat(FailureDetails.of(cause, N4).advice())
+                .isEqualTo("Retry when there is room again.");
     }
 
     @Test

@@ -7,8 +7,10 @@ import static org.mockito.Mockito.mock;
 
 import dev.minidynamo.server.TestNode;
 import dev.minidynamo.server.http.RawHttp;
+import dev.minidynamo.store.coordinator.operation.DecidingCause;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.web.BufferedResponse;
+import dev.minidynamo.web.ProblemException;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,11 +26,15 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Each request that a node has received gets a response, even if the node stops. */
 @Tag("slow")
 class KeyRequestShutdownTest {
+
+    private static final Function<DecidingCause, ProblemException> REJECTION =
+            cause -> ProblemException.retryLater(cause.toString());
 
     private static CompletableFuture<RawHttp.Answer> send(
             TestNode node, String method, String target, String body) {
@@ -79,16 +85,40 @@ class KeyRequestShutdownTest {
         BulkRequestRunner runner = new BulkRequestRunner();
         CompletableFuture<BufferedResponse> slow = new CompletableFuture<>();
         List<CompletableFuture<BufferedResponse>> responses =
-                Stream.generate(() -> runner.run(slow::join, 2)).limit(20).toList();
+                Stream.generate(() -> runner.run(slow::join, REJECTION)).limit(20).toList();
 
         runner.stop();
 
-        for (var response : List.of(responses.getLast(), runner.run(slow::join, 2))) {
+        for (var response : List.of(responses.getLast(), runner.run(slow::join, REJECTION))) {
             assertThat(response.resultNow())
                     .usingRecursiveComparison()
-                    .isEqualTo(Rejections.stopping(2).toResponse());
+                    .isEqualTo(REJECTION.apply(DecidingCause.Plain.STOPPING).toResponse());
         }
         slow.complete(new BufferedResponse(200));
+    }
+
+    @Test
+    void aFullQueueIsNotMistakenForAStop() {
+        BulkRequestRunner runner = new BulkRequestRunner();
+        CompletableFuture<BufferedResponse> slow = new CompletableFuture<>();
+
+        BufferedResponse refused =
+                Stream.generate(() -> runner.run(slow::join, REJECTION))
+                        .limit(300)
+                        .toList()
+                        .getLast()
+                        .resultNow();
+
+        assertThat(refused)
+                .usingRecursiveComparison()
+                .isEqualTo(
+                        REJECTION
+                                .apply(
+                                        new DecidingCause.AtLimit(
+                                                DecidingCause.AtLimit.Limit.QUEUE_LENGTH, 256))
+                                .toResponse());
+        slow.complete(new BufferedResponse(200));
+        runner.stop();
     }
 
     /** Spring would log the exception with its stack trace. */

@@ -324,7 +324,8 @@ class KeyValueTest extends AbstractOneNodeTest {
         assertThat(answer.status()).isEqualTo(507);
         assertThat(answer.text())
                 .contains("\"outcome\":\"indeterminate\"", "The write may still take effect")
-                .contains("n1 has no room: full.", "Delete keys, or give the full nodes more");
+                .contains("n1 has no room: full.", "You can retry")
+                .doesNotContain("heap");
     }
 
     @Test

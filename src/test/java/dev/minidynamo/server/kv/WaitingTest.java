@@ -248,7 +248,10 @@ class WaitingTest {
         put("wanted");
 
         assertThat(refused.status()).isEqualTo(503);
-        assertThat(refused.text()).contains("6 clients wait at this node already");
+        assertThat(refused.text())
+                .contains(
+                        "is overloaded: it is at its limit of 6 clients that wait for a change. Ask"
+                                + " another node, or leave out wait.");
         for (RawHttp.Kept client : waiting) {
             assertThat(client.answer().status()).isEqualTo(200);
         }

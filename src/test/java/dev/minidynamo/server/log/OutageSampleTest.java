@@ -30,12 +30,24 @@ class OutageSampleTest {
     private final List<String> lines = new ArrayList<>();
     private final OutageLog log = new OutageLog((_, line) -> lines.add(line));
     private long nowMillis;
+    private long overloads;
 
     private void watchN1For(int seconds) {
         for (int i = 0; i < seconds; i++) {
-            log.check(OutageSample.of(story.node(N1)), nowMillis += 1_000);
+            log.check(OutageSample.of(story.node(N1), overloads), nowMillis += 1_000);
             story.waitFor(seconds(1));
         }
+    }
+
+    @Test
+    void requestsThatWereRefusedAtALimitAreCounted() {
+        story = Story.ofNodes(3).start();
+        watchN1For(1);
+        overloads = 7;
+        watchN1For(6);
+
+        assertThat(lines)
+                .containsExactly("Requests that were refused because this node is overloaded: 7.");
     }
 
     @Test

@@ -15,6 +15,7 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.replica.LargeReadLimit;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNetwork;
@@ -151,7 +152,7 @@ public final class CauseChecker {
             case UNASKED -> kinds.contains(Kind.UNASKED) || !kinds.contains(Kind.PENDING);
             case FALLBACK -> kinds.isEmpty();
             case NOT_SENT, BROKEN -> kinds.contains(Kind.FAILED);
-            case CATCHING_UP, FULL -> kinds.contains(Kind.REFUSED);
+            case CATCHING_UP, FULL, TOO_MANY_LARGE_READS -> kinds.contains(Kind.REFUSED);
             case REFUSED -> kinds.contains(Kind.REFUSED) || kinds.contains(Kind.FAILED);
             case NO_HINT -> kinds.contains(Kind.MISSING);
             case BEFORE_OWNERS, WITNESS, SAME_PLACE -> kinds.stream().anyMatch(Kind::isAnswer);
@@ -171,6 +172,7 @@ public final class CauseChecker {
                     case BEFORE_OWNERS, WITNESS, SAME_PLACE -> isSuccess;
                     case NO_HINT -> reply -> reply instanceof Reply.Missing;
                     case CATCHING_UP -> Reply.Refused.CATCHING_UP::equals;
+                    case TOO_MANY_LARGE_READS -> LargeReadLimit.NO_MEMORY::equals;
                     case FULL -> reply -> reply.isRefusal(Reply.Reason.DISK_FULL);
                     default -> null;
                 };

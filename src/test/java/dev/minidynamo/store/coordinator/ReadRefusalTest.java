@@ -77,7 +77,7 @@ class ReadRefusalTest {
         assertThat(fixture.read).isNull();
         fixture.tells(0, LargeReadLimit.NO_MEMORY);
         assertThat(whyRefused())
-                .contains(fixture.id(0) + " has refused: the values of other reads use all memory");
+                .contains(fixture.id(0) + " is overloaded by other reads of large values.");
     }
 
     @Test

@@ -24,6 +24,13 @@ public sealed interface DecidingCause {
         return obstacle == null ? this : new Starting(obstacle);
     }
 
+    /** Returns how many nodes have stored a conditional write that has failed for this cause. */
+    default int committedCopies() {
+        return this instanceof Quorum quorum && quorum.stage() == Stage.COMMIT
+                ? quorum.counted().size()
+                : 0;
+    }
+
     /** The purpose for which a request counts nodes. */
     enum Stage {
 
@@ -44,12 +51,17 @@ public sealed interface DecidingCause {
         AGREEMENT_STORE,
         /** A conditional write stores the cell on which the owners have agreed. */
         COMMIT,
+        /** A conditional write stores the cell of an earlier one, which was left unfinished. */
+        EARLIER_COMMIT,
         /** A list asks R owners of each partition; the votes are those of the worst partition. */
         LIST;
 
         /** Whether the nodes are asked to store something. */
         public boolean stores() {
-            return this == WRITE || this == WRITE_BACK || this == AGREEMENT_STORE || this == COMMIT;
+            return switch (this) {
+                case WRITE, WRITE_BACK, AGREEMENT_STORE, COMMIT, EARLIER_COMMIT -> true;
+                case VERSIONS, READ, READ_OF_NOTHING, AGREEMENT_READ, LIST -> false;
+            };
         }
     }
 
@@ -127,10 +139,41 @@ public sealed interface DecidingCause {
     /** The coordinator is empty or a copy, and waits for its cluster. */
     record Starting(ClusterStart.Obstacle obstacle) implements DecidingCause {}
 
+    /**
+     * The coordinator is overloaded: it is at one of its limits (P12).
+     *
+     * @param max the value of the limit
+     */
+    record AtLimit(Limit limit, long max) implements DecidingCause {
+
+        public enum Limit {
+            /** The number of reads and writes of single keys that are under way. */
+            REQUESTS,
+            /** The number of short lists that are under way. */
+            SHORT_LISTS,
+            /** The number of batches and long lists that wait for their turn. */
+            QUEUE_LENGTH,
+            /** The milliseconds for which a batch or a long list may wait for its turn. */
+            QUEUE_MILLIS,
+            /** The number of clients that wait for a change. */
+            WAITING_CLIENTS,
+            /** The bytes in the bodies of unfinished requests. */
+            BODY_BYTES,
+            /** The bytes in the responses that clients have not received yet. */
+            RESPONSE_BYTES
+        }
+    }
+
     /** The causes that have no figures. */
     enum Plain implements DecidingCause {
         /** The values of the coordinator's unfinished requests fill their memory (P12). */
         OVERLOADED,
+        /** The coordinator is stopping, and begins no further request. */
+        STOPPING,
+        /** The coordinator has stopped before the request had an outcome. */
+        STOPPED,
+        /** The client gave up while its write waited at a paused coordinator. */
+        CLIENT_GONE,
         /** The request timed out before the write had a version. */
         TIMED_OUT_UNSENT,
         /** The coordinator has just started, and may not assign a version yet. */

@@ -2,6 +2,7 @@ package dev.minidynamo.store.coordinator.operation;
 
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.replica.LargeReadLimit;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,8 @@ public record Exclusion(Reason reason, String detail, @Nullable NodeId hintHolde
         CATCHING_UP,
         /** The node has no room on its disk, or in its memory for keys. */
         FULL,
+        /** Other reads fill the memory that the node has for reading large values. */
+        TOO_MANY_LARGE_READS,
         /** The node has refused the request for another reason. */
         REFUSED,
         /** The node is a fallback, and the request is in strict mode. */
@@ -70,6 +73,8 @@ public record Exclusion(Reason reason, String detail, @Nullable NodeId hintHolde
         return switch (reply) {
             case Reply.Refused refused when refused.equals(Reply.Refused.CATCHING_UP) ->
                     of(Reason.CATCHING_UP);
+            case Reply.Refused refused when refused.equals(LargeReadLimit.NO_MEMORY) ->
+                    of(Reason.TOO_MANY_LARGE_READS);
             case Reply.Refused(Reply.Reason reason, String detail) ->
                     switch (reason) {
                         case DEADLINE_PASSED -> of(Reason.SILENT);
@@ -85,6 +90,10 @@ public record Exclusion(Reason reason, String detail, @Nullable NodeId hintHolde
                     };
             default -> of(Reason.BROKEN);
         };
+    }
+
+    public Exclusion withoutHint() {
+        return new Exclusion(reason, detail, null);
     }
 
     public Exclusion withHintAt(NodeId holder) {

@@ -89,16 +89,20 @@ final class ConditionalPut implements Proposer<WriteOutcome> {
     }
 
     @Override
+    public boolean hasProposed(Version version) {
+        return proposed != null && proposed.cell().version().equals(version);
+    }
+
+    @Override
     public @Nullable WriteOutcome resultOfCommit(Version decided, StrictRounds rounds) {
-        return proposed != null && proposed.cell().version().equals(decided)
-                ? new WriteOutcome.Written(decided, rounds.report())
-                : null;
+        return hasProposed(decided) ? new WriteOutcome.Written(decided, rounds.report()) : null;
     }
 
     @Override
     public WriteOutcome failure(DecidingCause cause, StrictRounds rounds) {
         if (rounds.failedForFullDisk()) {
-            return new WriteOutcome.DiskFull(cause, 0, w, null, rounds.report());
+            return new WriteOutcome.DiskFull(
+                    cause, cause.committedCopies(), w, null, rounds.report());
         }
         return proposed == null
                 ? new WriteOutcome.Rejected(

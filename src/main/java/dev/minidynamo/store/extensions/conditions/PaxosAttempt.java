@@ -1,5 +1,6 @@
 package dev.minidynamo.store.extensions.conditions;
 
+import dev.minidynamo.store.coordinator.operation.DecidingCause.Stage;
 import dev.minidynamo.store.extensions.conditions.StrictRounds.Copies;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.HiddenKey;
@@ -78,7 +79,11 @@ final class PaxosAttempt<R> {
     /** Takes all remaining steps, with a version that was assigned after the two reads. */
     void storeBallot(Copies key, Copies lastBallot, Version version, long nowMillis) {
         Ballot ballot = new Ballot(version, key.version());
-        rounds.store(lastBallot, ballot.toCell(nowMillis), () -> readProposalAndKey(ballot));
+        rounds.store(
+                Stage.AGREEMENT_STORE,
+                lastBallot,
+                ballot.toCell(nowMillis),
+                () -> readProposalAndKey(ballot));
     }
 
     // ---- 3. read the proposal, and then the key
@@ -118,6 +123,7 @@ final class PaxosAttempt<R> {
 
     private void propose(Prepared prepared, Cell cell) {
         rounds.store(
+                Stage.AGREEMENT_STORE,
                 prepared.proposal,
                 new Proposal(prepared.ballot.version(), cell).toCell(),
                 () -> ifStillHighest(prepared.ballot, () -> commit(prepared, cell)));
@@ -139,7 +145,8 @@ final class PaxosAttempt<R> {
     // ---- 6. store the decided cell, and clear the proposal
 
     private void commit(Prepared prepared, Cell decided) {
-        rounds.store(prepared.key, decided, () -> finish(prepared, decided.version()));
+        Stage stage = proposer.hasProposed(decided.version()) ? Stage.COMMIT : Stage.EARLIER_COMMIT;
+        rounds.store(stage, prepared.key, decided, () -> finish(prepared, decided.version()));
     }
 
     private void finish(Prepared prepared, Version decided) {
@@ -157,7 +164,11 @@ final class PaxosAttempt<R> {
     // ---- what several steps do
 
     private void clearProposal(Prepared prepared, Runnable next) {
-        rounds.store(prepared.proposal, Proposal.clearedUpTo(prepared.ballot.version()), next);
+        rounds.store(
+                Stage.AGREEMENT_STORE,
+                prepared.proposal,
+                Proposal.clearedUpTo(prepared.ballot.version()),
+                next);
     }
 
     private void readBallot(Consumer<Copies> next) {

@@ -30,6 +30,11 @@ interface Proposer<R> {
     /** Returns the result once it is decided that the key stays as it is. */
     R resultWithoutChange(Copies key, StrictRounds rounds);
 
+    /** Whether the cell with this version is this request's own. */
+    default boolean hasProposed(Version version) {
+        return false;
+    }
+
     /**
      * Returns the result if the cell that an attempt has stored in the key is this request's own.
      */

@@ -134,13 +134,13 @@ final class StrictRounds {
         if (round == null || round.state() == VoteCount.State.REACHED) {
             next.run();
         } else {
-            run(round, next);
+            run(round, Stage.WRITE_BACK, next);
         }
     }
 
     /** Stores a cell on W owners of a key that this attempt has read. */
-    void store(Copies read, Cell cell, Runnable next) {
-        run(newWriteRound(read, cell, Request.Cause.CLIENT), next);
+    void store(Stage stage, Copies read, Cell cell, Runnable next) {
+        run(newWriteRound(read, cell, Request.Cause.CLIENT), stage, next);
     }
 
     private WriteRound newWriteRound(Copies read, Cell cell, Request.Cause cause) {
@@ -148,16 +148,14 @@ final class StrictRounds {
                 new Request.Write(read.key, cell, cause, null), replicas, quorums.w(), read.round);
     }
 
-    private void run(WriteRound round, Runnable next) {
+    private void run(WriteRound round, Stage stage, Runnable next) {
         started.add(new StartedRound(round.write().key(), round));
         runner.run(
                 round,
                 timed(/* stores= */ true, next),
                 () -> {
                     failedForFullDisk = round.hasFullDisk();
-                    onFailure.accept(
-                            round.failure(
-                                    stageOf(round.write()), runner.deadline().timeoutMillis()));
+                    onFailure.accept(round.failure(stage, runner.deadline().timeoutMillis()));
                 });
     }
 
@@ -167,13 +165,6 @@ final class StrictRounds {
             onSuccess.onRound(stores, runner.deadline().elapsedMillis() - startMillis);
             next.run();
         };
-    }
-
-    private static Stage stageOf(Request.Write write) {
-        if (write.key().isHidden()) {
-            return Stage.AGREEMENT_STORE;
-        }
-        return write.cause() == Request.Cause.READ_REPAIR ? Stage.WRITE_BACK : Stage.COMMIT;
     }
 
     // ---- what the replicas answered

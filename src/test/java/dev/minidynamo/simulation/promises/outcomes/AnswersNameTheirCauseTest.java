@@ -16,17 +16,23 @@ import static dev.minidynamo.store.coordinator.operation.QuorumMode.STRICT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.api.CauseText;
+import dev.minidynamo.simulation.story.RequestFate;
 import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
+import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.extensions.conditions.WriteCondition;
+import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.protocol.Request;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.function.Predicate;
 
 /** Each answer says which quorum applied, which nodes counted, and why the others did not. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -57,9 +63,20 @@ class AnswersNameTheirCauseTest {
                 story.waitForAnswer(story.clientOf(N1).get(key, options), seconds(5)), id(N1));
     }
 
-    private String putIfAbsent() {
+    private WriteOutcome writeIfAbsent() {
         var write = story.clientOf(N1).writeIf(key, text("v"), WriteCondition.ABSENT, w(2, STRICT));
-        return CauseText.of(story.<WriteOutcome>waitForAnswer(write, seconds(5)), id(N1));
+        return story.waitForAnswer(write, seconds(5));
+    }
+
+    private String putIfAbsent() {
+        return CauseText.of(writeIfAbsent(), id(N1));
+    }
+
+    private void loseWritesToOtherNodes(Predicate<Key> ofKey) {
+        story.decideFates((_, request) ->
+                request instanceof Request.Write write && ofKey.test(write.key())
+                        ? RequestFate.LOST
+                        : RequestFate.SENT);
     }
 
     @Test
@@ -200,5 +217,83 @@ class AnswersNameTheirCauseTest {
                         "A conditional write has to read from 2 of the owners n1, n2 and n3 (a"
                             + " quorum of 2), but n1 can reach only itself. n1 cannot reach n2 and"
                             + " n3. The write has not taken effect, and never will.");
+    }
+
+    @Test
+    void aNodeThatHasOnlyAgreedHasNotStoredTheWrite() {
+        start(3);
+        loseWritesToOtherNodes(Key::isHidden);
+
+        WriteOutcome write = writeIfAbsent();
+
+        assertThat(CauseText.of(write, id(N1)))
+                .startsWith(
+                        "A conditional write needs the agreement of 2 of the owners n1, n2 and n3"
+                                + " (W=2), but only n1 has agreed.");
+        assertThat(write.cause().committedCopies()).isZero();
+    }
+
+    @Test
+    void anAgreedWriteCountsTheNodesThatHaveStoredIt() {
+        start(3);
+        loseWritesToOtherNodes(key::equals);
+
+        WriteOutcome write = writeIfAbsent();
+
+        assertThat(CauseText.of(write, id(N1)))
+                .startsWith(
+                        "The write was agreed, and has to be stored on 2 of the owners n1, n2 and"
+                                + " n3 (W=2), but only n1 has confirmed it.");
+        assertThat(write.cause().committedCopies()).isOne();
+    }
+
+    @Test
+    void aWriteThatFailsToFinishAnEarlierOneIsNotSaidToBeAgreed() {
+        start(3);
+        story.pauseHints(N1);
+        loseWritesToOtherNodes(hidden -> HiddenKey.roleOf(hidden) == HiddenKey.PROPOSAL);
+        assertThat(writeIfAbsent()).isInstanceOf(WriteOutcome.Unsettled.class);
+        loseWritesToOtherNodes(key::equals);
+
+        WriteOutcome second = writeIfAbsent();
+
+        assertThat(CauseText.of(second, id(N1)))
+                .startsWith(
+                        "A conditional write first has to finish an earlier one, and store it on 2"
+                                + " of the owners")
+                .endsWith("The write has not taken effect, and never will.");
+        assertThat(second.cause().committedCopies()).isZero();
+    }
+
+    @Test
+    void aStrictReadCountsTheNodesThatHoldItsValue() {
+        start(3);
+        story.pauseHints(N1);
+        loseWritesToOtherNodes(key::equals);
+        story.tryPut(N1, key, w(2));
+
+        ReadOutcome read =
+                story.waitForAnswer(story.clientOf(N1).get(key, r(3, STRICT)), seconds(5));
+
+        assertThat(CauseText.of(read, id(N1))).contains("(W=2), but only n1 has confirmed it.");
+        assertThat(read)
+                .isInstanceOfSatisfying(
+                        ReadOutcome.Unavailable.class,
+                        failed -> {
+                            assertThat(failed.needed()).isEqualTo(2);
+                            assertThat(failed.answered()).isOne();
+                        });
+    }
+
+    @Test
+    void fullNodesAreNamedTogetherFromTheirFirstRefusalOn() {
+        start(3);
+        story.fillDisk(N2);
+        story.fillDisk(N3);
+        String large = "x".repeat(1 << 16);
+
+        assertThat(CauseText.of(story.tryPut(N1, key, large, w(2)), id(N1)))
+                .contains(
+                        "n2 and n3 have no room: the disk is full; delete keys, or free at least");
     }
 }
