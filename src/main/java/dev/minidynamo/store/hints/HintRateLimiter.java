@@ -14,7 +14,7 @@ final class HintRateLimiter {
     /** Enough hints to share one batch and one sync on the target. */
     private static final int MIN_SIZE = 64;
 
-    /** Bounds the memory of a window, and the time for which clients wait behind it. */
+    /** Bounds the time for which clients wait behind a window. */
     private static final int MAX_SIZE = 256;
 
     /** The growth of the window after a quick answer. */

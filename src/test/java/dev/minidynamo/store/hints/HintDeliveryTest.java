@@ -66,6 +66,24 @@ class HintDeliveryTest {
     }
 
     @Test
+    @Tag("slow")
+    @DisplayName("P12: only a few MiB of large hints are in memory at a time")
+    void largeHintsAreDeliveredAFewAtATime() {
+        HintFixture fixture = HintFixture.started();
+        String value = "x".repeat(1 << 20);
+        for (int i = 0; i < 64; i++) {
+            fixture.store(N2, "key" + i, fixture.cell(value));
+        }
+        fixture.target(N2).alive = true;
+        fixture.target(N2).delayNanos = 5_000_000;
+
+        assertThat(fixture.drained(20_000)).isTrue();
+
+        assertThat(fixture.target(N2).held).hasSize(64);
+        assertThat(fixture.target(N2).mostUnderWay).isEqualTo(4);
+    }
+
+    @Test
     @DisplayName("P7: a hint that is too old is counted and never delivered")
     void aHintThatIsTooOldIsNeverDelivered() {
         HintFixture fixture = new HintFixture(1);

@@ -250,13 +250,20 @@ public final class KeyIndex {
      * shorter, because it covers a limited number of leaves.
      */
     public IndexEntryPage page(Predicate<Slot> filter, int fromLeaf, int limit) {
+        return page(filter, fromLeaf, limit, Long.MAX_VALUE);
+    }
+
+    /** Returns a page that also ends once its records take about {@code maxBytes} in the log. */
+    public IndexEntryPage page(Predicate<Slot> filter, int fromLeaf, int limit, long maxBytes) {
         List<IndexEntry> found = new ArrayList<>();
+        long bytes = 0;
         int end = Math.min(LEAVES, fromLeaf + PAGE_LEAVES);
         int leaf = Math.min(end, nextLeaf(fromLeaf));
-        while (leaf < end && found.size() < limit) {
+        while (leaf < end && found.size() < limit && bytes < maxBytes) {
             for (Slot slot : slots(leaf)) {
                 if (!slot.damaged() && filter.test(slot)) {
                     found.add(entry(slot));
+                    bytes += slot.frameBytes();
                 }
             }
             leaf = Math.min(end, nextLeaf(leaf + 1));
