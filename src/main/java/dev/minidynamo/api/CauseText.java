@@ -41,7 +41,9 @@ public final class CauseText {
 
     /** Returns why the client does not learn the outcome of a write or a batch that was begun. */
     public static String ofInterruptedWrite(DecidingCause cause, NodeId coordinator) {
-        return of(cause, coordinator) + " The request may have taken effect, or may do so later.";
+        return of(cause, coordinator)
+                + " The result is lost, so a write in the request may have taken effect, or may do"
+                + " so later.";
     }
 
     /** Returns one or more complete sentences. */
@@ -110,7 +112,7 @@ public final class CauseText {
             case STOPPING -> coordinator + " is stopping, and has not begun the request.";
             case STOPPED -> coordinator + " has stopped in the middle of the request.";
             case CLIENT_GONE ->
-                    "The client closed its connection while " + coordinator + " stood still.";
+                    "The client closed its connection while " + coordinator + " was paused.";
             case TIMED_OUT_UNSENT ->
                     "The request timed out before " + coordinator + " could send the write.";
             case NO_VERSION_YET ->

@@ -22,6 +22,10 @@ final class QuorumText {
     private final NodeId coordinator;
     private final List<NodeId> counted;
     private final Map<NodeId, Exclusion> excluded = new TreeMap<>();
+
+    /** For each node that gets the write through a hint that does not count, the hint's holder. */
+    private final Map<NodeId, NodeId> hintHolders = new TreeMap<>();
+
     private final boolean reached;
 
     QuorumText(Quorum quorum, NodeId coordinator) {
@@ -30,8 +34,14 @@ final class QuorumText {
         this.counted = quorum.counted().stream().sorted().toList();
         this.reached = quorum.state() == Quorum.State.REACHED;
         for (Vote vote : quorum.votes()) {
-            if (vote.exclusion() != null) {
-                excluded.put(vote.node(), vote.exclusion());
+            Exclusion exclusion = vote.exclusion();
+            if (exclusion == null) {
+                continue;
+            }
+            excluded.put(vote.node(), exclusion.withoutHint());
+            // A hint of a ballot or a proposal would be mistaken for a hint of the client's value.
+            if (exclusion.hintHolder() != null && quorum.stage() != Stage.AGREEMENT_STORE) {
+                hintHolders.put(vote.node(), exclusion.hintHolder());
             }
         }
     }
@@ -40,14 +50,34 @@ final class QuorumText {
         List<String> sentences = new ArrayList<>();
         sentences.add(reached ? success() : need() + ", but " + shortfall());
         for (Vote vote : quorum.votes()) {
-            if (vote.counts() && vote.fallbackFor() != null) {
+            if (vote.fallbackFor() == null) {
+                continue;
+            }
+            if (vote.counts()) {
                 sentences.add(vote.node() + " stands in for " + vote.fallbackFor());
+            } else if (!reached && hasFailed(vote)) {
+                sentences.add(vote.node() + " was asked in place of " + vote.fallbackFor());
             }
         }
         exclusions()
                 .forEach((exclusion, nodes) ->
                         sentences.add(whyExcluded(exclusion, nodes) + hints(exclusion, nodes)));
+        if (!reached) {
+            hintHolders.values().stream()
+                    .map(this::whyHintDoesNotCount)
+                    .distinct()
+                    .forEach(sentences::add);
+        }
         return String.join(". ", sentences) + ".";
+    }
+
+    /** Whether a node was asked in vain, for a reason that can apply to an owner as well. */
+    private static boolean hasFailed(Vote vote) {
+        return vote.exclusion() != null
+                && switch (vote.exclusion().reason()) {
+                    case SILENT, BROKEN, FULL, TOO_MANY_LARGE_READS, REFUSED -> true;
+                    default -> false;
+                };
     }
 
     // ---- the quorum, and the nodes that count
@@ -156,7 +186,7 @@ final class QuorumText {
     private Map<Exclusion, List<NodeId>> exclusions() {
         Map<Exclusion, List<NodeId>> groups = new LinkedHashMap<>();
         excluded.forEach((node, exclusion) ->
-                groups.computeIfAbsent(exclusion.withoutHint(), _ -> new ArrayList<>()).add(node));
+                groups.computeIfAbsent(exclusion, _ -> new ArrayList<>()).add(node));
         return groups;
     }
 
@@ -202,9 +232,9 @@ final class QuorumText {
     /** Returns further sentences for those nodes of a group that get the write through a hint. */
     private String hints(Exclusion reason, List<NodeId> group) {
         Map<NodeId, List<NodeId>> byHolder = new TreeMap<>();
-        excluded.forEach((node, exclusion) -> {
-            if (group.contains(node) && exclusion.hintHolder() != null) {
-                byHolder.computeIfAbsent(exclusion.hintHolder(), _ -> new ArrayList<>()).add(node);
+        hintHolders.forEach((node, holder) -> {
+            if (group.contains(node)) {
+                byHolder.computeIfAbsent(holder, _ -> new ArrayList<>()).add(node);
             }
         });
         StringBuilder text = new StringBuilder();
@@ -221,23 +251,20 @@ final class QuorumText {
     /**
      * @param sameSubject whether the text can continue "n1 cannot reach n2"
      */
-    private String hint(NodeId holder, List<NodeId> targets, boolean sameSubject) {
+    private static String hint(NodeId holder, List<NodeId> targets, boolean sameSubject) {
         boolean one = targets.size() == 1;
-        String keeps =
-                (sameSubject ? ", and" : ". " + holder)
-                        + (one ? " keeps a hint for " : " keeps hints for ")
-                        + (sameSubject ? (one ? "it" : "them") : NodeId.list(targets));
-        if (reached) {
-            return keeps;
+        return (sameSubject ? ", and" : ". " + holder)
+                + (one ? " keeps a hint for " : " keeps hints for ")
+                + (sameSubject ? (one ? "it" : "them") : NodeId.list(targets));
+    }
+
+    private String whyHintDoesNotCount(NodeId holder) {
+        if (!quorum.owners().isEmpty()) {
+            return "Only owners count, and hints do not";
         }
-        String why =
-                quorum.owners().isEmpty()
-                        ? "Only a hint that a fallback keeps as its one copy counts toward W"
-                        : "Only owners count, and hints do not";
-        if (quorum.owners().isEmpty() && counted.contains(holder)) {
-            why = "A hint on the same disk as the copy of " + holder + " does not count";
-        }
-        return keeps + ". " + why;
+        return counted.contains(holder)
+                ? "A hint on the same disk as " + holder + "'s copy does not count"
+                : "Only a hint that a fallback keeps as its one copy counts toward W";
     }
 
     private static String count(int number, String noun) {

@@ -58,7 +58,8 @@ record FailureDetails(String why, String advice) {
 
     static FailureDetails ofInterruptedWrite(DecidingCause cause, NodeId coordinator) {
         return new FailureDetails(
-                CauseText.ofInterruptedWrite(cause, coordinator), advice(cause, List.of()));
+                CauseText.ofInterruptedWrite(cause, coordinator),
+                advice(cause, List.of()) + " A repeated write counts as a second write.");
     }
 
     static FailureDetails of(ReadOutcome.Unavailable read, NodeId coordinator) {
@@ -117,7 +118,7 @@ record FailureDetails(String why, String advice) {
                     "Synchronise the clocks of the nodes, and then retry.";
             case DecidingCause.Quorum _ when hasLastingRefusal(replicas) -> CHECK_NODES;
             case DecidingCause.Quorum quorum when excludes(quorum, Exclusion.Reason.FULL) ->
-                    "Retry when there is room again.";
+                    "Retry when there is room again. " + CHECK_NODES;
             case DecidingCause.Quorum quorum when excludes(quorum, Exclusion.Reason.CATCHING_UP) ->
                     "Retry later. " + CHECK_NODES;
             default -> "Retry, if possible at another node. " + CHECK_NODES;

@@ -1,6 +1,7 @@
 package dev.minidynamo.server.kv;
 
 import dev.minidynamo.server.http.LocalNodeRingView;
+import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.web.ApiOptions;
 import dev.minidynamo.web.KeyRoute;
 import dev.minidynamo.web.ProblemException;
@@ -48,7 +49,8 @@ public final class KeyArgumentResolver implements HandlerMethodArgumentResolver 
         }
         String refusal = ringView.refusal();
         if (!refusal.isEmpty()) {
-            throw ProblemException.rejected(refusal, ringView.config().w());
+            ClusterConfig config = ringView.config();
+            throw ProblemException.rejected(refusal, request.reads() ? config.r() : config.w());
         }
         if (raw) {
             return request;

@@ -100,7 +100,7 @@ record OutageSample(
         List<Counter> counters = new ArrayList<>(ofRequests(status.coordinator().modes()));
         counters.add(
                 Counter.ofFailures(
-                        "Requests that were refused because this node is overloaded", overloads));
+                        "Requests that failed because this node is overloaded", overloads));
         status.hints()
                 .targets()
                 .forEach(target ->

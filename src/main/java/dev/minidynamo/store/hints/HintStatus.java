@@ -25,7 +25,7 @@ public record HintStatus(
     public String overflowReason() {
         return off
                 ? "hints are switched off"
-                : "their space is full, or too many wait for the disk";
+                : "they have reached their limit of memory or disk space";
     }
 
     /** Whether the hints for a node are at their limit. */

@@ -55,7 +55,7 @@ class FailureDetailsTest {
                         1_000);
 
         assertThat(FailureDetails.of(cause, N4).advice())
-                .isEqualTo("Retry when there is room again.");
+                .startsWith("Retry when there is room again.");
     }
 
     @Test

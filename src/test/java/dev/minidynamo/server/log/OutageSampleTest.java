@@ -47,7 +47,7 @@ class OutageSampleTest {
         watchN1For(6);
 
         assertThat(lines)
-                .containsExactly("Requests that were refused because this node is overloaded: 7.");
+                .containsExactly("Requests that failed because this node is overloaded: 7.");
     }
 
     @Test

@@ -198,7 +198,7 @@ final class BigScreenClaims {
                 m -> all("n\\d", m.group()).size() < 2);
         claim("n\\d cannot reach NODES\\.", m -> each(m, 1, unreachable::contains));
         claim(
-                "(n\\d) stands in for (n\\d)\\.",
+                "(n\\d) (?:stands in for|was asked in place of) (n\\d)\\.",
                 m -> !owners.contains(m.group(1)) && owners.contains(m.group(2)));
         claim("The fallback (n\\d) does not count[^.]*\\.", m -> !owners.contains(m.group(1)));
         claim(
@@ -214,9 +214,9 @@ final class BigScreenClaims {
                         + " too|restarted)|do(?:es)? not count)[^.]*\\.",
                 _ -> true);
         claim(
-                "(?:The (?:request|connection) to NODES|A hint on the same disk|Only a hint that|In"
-                        + " strict mode, a hint|The write may still|The nodes that did not answer|A"
-                        + " strict request has to store)[^.]*\\.",
+                "(?:The (?:request|connection) to NODES|A hint on the same disk|Only a hint"
+                    + " that|Only owners count|The write may still|The nodes that did not answer|A"
+                    + " strict request has to store)[^.]*\\.",
                 _ -> true);
     }
 

@@ -166,9 +166,9 @@ class AnswersNameTheirCauseTest {
 
         assertThat(put(w(2)))
                 .contains(
-                        "only n1 has confirmed it. n1 cannot reach n2, and keeps a hint for it. A"
-                            + " hint on the same disk as the copy of n1 does not count. n3 did not"
-                            + " answer");
+                        "only n1 has confirmed it. n1 cannot reach n2, and keeps a hint for it. n3"
+                                + " did not answer")
+                .containsOnlyOnce("A hint on the same disk as n1's copy does not count.");
     }
 
     @Test
@@ -245,6 +245,32 @@ class AnswersNameTheirCauseTest {
                         "The write was agreed, and has to be stored on 2 of the owners n1, n2 and"
                                 + " n3 (W=2), but only n1 has confirmed it.");
         assertThat(write.cause().committedCopies()).isOne();
+    }
+
+    @Test
+    void anAgreedWriteCountsItsCopiesAlsoIfTheOtherOwnersAreFull() {
+        start(3);
+        story.decideFates((to, request) -> {
+            if (request instanceof Request.Write write && write.key().equals(key)) {
+                story.fillDisk(to);
+            }
+            return RequestFate.SENT;
+        });
+        var large =
+                story.clientOf(N1)
+                        .writeIf(
+                                key,
+                                text("x".repeat(1 << 16)),
+                                WriteCondition.ABSENT,
+                                w(2, STRICT));
+
+        assertThat(story.<WriteOutcome>waitForAnswer(large, seconds(5)))
+                .isInstanceOfSatisfying(
+                        WriteOutcome.DiskFull.class,
+                        write ->
+                                assertThat(write.acks())
+                                        .isEqualTo(write.cause().committedCopies())
+                                        .isOne());
     }
 
     @Test
