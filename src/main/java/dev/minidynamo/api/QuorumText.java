@@ -71,7 +71,7 @@ final class QuorumText {
         return String.join(". ", sentences) + ".";
     }
 
-    /** Whether a node was asked in vain, for a reason that can apply to an owner as well. */
+    /** Whether the node was asked, and has refused the request or has not answered it. */
     private static boolean hasFailed(Vote vote) {
         return vote.exclusion() != null
                 && switch (vote.exclusion().reason()) {
